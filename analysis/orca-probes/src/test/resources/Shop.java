@@ -10,7 +10,7 @@ import java.util.concurrent.Executors;
 
 /**
  * A target for Java 17 and newer whose requests wait for a lock, beside a thread that collects
- * garbage. It prints a line when it has started, and ends with its standard input.
+ * garbage. It prints a line when it has started, and exits when its standard input is closed.
  */
 public class Shop {
   public static void main(String[] arguments) throws Exception {

@@ -3,7 +3,7 @@ import org.apache.activemq.artemis.core.server.ActiveMQServer;
 import org.apache.activemq.artemis.core.server.embedded.EmbeddedActiveMQ;
 import org.apache.activemq.artemis.core.settings.impl.AddressSettings;
 
-/** Artemis on the given port. It prints its totals for each byte of input, and ends with that. */
+/** Artemis on the given port. Prints its totals for each byte of input, and exits when it ends. */
 public final class ArtemisBroker {
   public static void main(String[] args) throws Exception {
     String acceptor = "tcp://127.0.0.1:" + args[0] + "?protocols=STOMP;anycastPrefix=/queue/";

@@ -10,7 +10,7 @@ import io.orcastrike.http.Http;
 import io.orcastrike.http.Http2RunsTest;
 import java.lang.ref.WeakReference;
 
-/** A load test that is packed into a jar, so that each run loads it anew. */
+/** A load test that is packed into a jar, so that each run reloads it. */
 public final class OneCall implements LoadTest {
   private Http http;
 

@@ -3,7 +3,7 @@ import io.orcastrike.http.*;
 import io.orcastrike.http.websocket.*;
 import java.time.Duration;
 
-/** Has secrets quoted where a pattern or a URL would cut them, and tokens by other clients. */
+/** Provokes errors that quote truncated secrets, and the tokens of other clients. */
 public class Quoted implements LoadTest {
   private Parameters parameters;
   private Http http;

@@ -51,7 +51,7 @@ public sealed interface ArrivalRate extends LoadProfile permits ArrivalRateData 
   }
 
   /**
-   * Jumps up (or, with a negative increment, down) and holds, that many times.
+   * Changes the rate in steps, and holds it after each. A negative increment steps down.
    *
    * @throws IllegalArgumentException if the count is below 1
    */
@@ -81,8 +81,8 @@ public sealed interface ArrivalRate extends LoadProfile permits ArrivalRateData 
    * Limits the iterations in flight in the whole swarm, including those that pause.
    *
    * <p>Without this, a drone drops arrivals while 10,000 of its iterations are running and not
-   * pausing, or 1,000,000 in all. That makes the run invalid, unless a threshold fails on what was
-   * sent.
+   * pausing, or 1,000,000 in all. That makes the run invalid, unless a threshold fails for the
+   * requests that were sent.
    */
   @CheckReturnValue
   default ArrivalRate maxInFlight(int limit, WhenFull whenFull) {
@@ -130,12 +130,12 @@ public sealed interface ArrivalRate extends LoadProfile permits ArrivalRateData 
   Spacing spacing();
 
   /**
-   * Returns the iterations that may run at once in the whole swarm; 0 means no limit of the plan's
-   * own.
+   * Returns the maximum number of concurrent iterations in the whole swarm; 0 if the plan sets
+   * none.
    */
   int maxInFlight();
 
-  /** Returns what happens to an arrival when that limit is reached. */
+  /** Returns what happens to an arrival when {@link #maxInFlight()} is reached. */
   WhenFull whenFull();
 
   @Override

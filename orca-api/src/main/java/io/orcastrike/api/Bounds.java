@@ -10,12 +10,12 @@ import java.util.Optional;
  * <p>Immutable.
  */
 public sealed interface Bounds permits BoundsData {
-  /** Returns when the load ends at the latest; if empty, it ends with its profile. */
+  /** Returns the maximum duration of the load; if empty, the load ends with its profile. */
   Optional<Duration> maxDuration();
 
   /**
    * Returns how long iterations that still run at the end of the load may take to finish; if empty,
-   * as {@link LoadProfile#grace} says.
+   * the default of {@link LoadProfile#grace} applies.
    */
   Optional<Duration> grace();
 

@@ -7,9 +7,9 @@ import java.io.IOException;
  * A long-lived connection: a WebSocket, a STOMP session, an event stream or a gRPC stream. Messages
  * are buffered from the start, each with its arrival time.
  *
- * <p>It is closed with the iteration that opened it, unless the client's {@code keep} method
- * carries it over. An end that the test did not ask for is counted with its reason. If that end is
- * not a normal one, the connection is <em>lost</em>, which also fails the iteration.
+ * <p>It is closed with the iteration that opened it, unless the client's {@code keep} method keeps
+ * it across iterations. An end that the test did not ask for is counted with its reason. If that
+ * end is not a normal one, the connection is <em>lost</em>, which also fails the iteration.
  *
  * <p>Only Orca implements this interface, and methods may be added to it.
  *
@@ -38,9 +38,9 @@ public interface Conversation<M> extends AutoCloseable {
   boolean isOpen();
 
   /**
-   * Ends the connection. From then on, it is no failure if the server ends it first.
+   * Ends the connection. From then on, it is not a failure if the server ends it first.
    *
-   * @throws IOException if the connection was lost and no other method has thrown for that
+   * @throws IOException if the connection was lost and no other method has reported the loss
    */
   @Override
   void close() throws IOException;

@@ -26,7 +26,7 @@ public interface DroneContext {
   /** Returns the run's parameters. */
   Parameters parameters();
 
-  /** Returns what {@link LoadTest#setUp} returned on the leader. */
+  /** Returns the values that {@link LoadTest#setUp} returned on the leader. */
   Map<String, String> values();
 
   /**
@@ -42,15 +42,15 @@ public interface DroneContext {
   /**
    * Throws unless this drone may send load to a target. Call it before you connect with a
    * third-party client; Orca's own clients call it themselves. A drone that was started without
-   * {@code --target} permits all.
+   * {@code --target} permits all targets.
    *
    * @throws NotPermittedException naming the target and what is permitted
    */
   void requirePermitted(Target target);
 
   /**
-   * Hands a resource to the drone, which closes it at the end of the run. Orca's own clients hand
-   * themselves over in {@code open(drone)}.
+   * Registers a resource with the drone, which closes it at the end of the run. Orca's own clients
+   * register themselves in {@code open(drone)}.
    *
    * <pre>{@code
    * pool = drone.closeAtEnd(new HikariDataSource(config));

@@ -16,8 +16,8 @@ import java.util.function.Supplier;
  * <p>The scenarios of a workload that declare the same feeder share its rows. Each workload starts
  * at the first row, unless rows must be unique: with {@link #once}, {@link #untilUsedUp} or {@link
  * #perUser}, each workload gets the rows after those of the workloads before it in the plan. That
- * is an error if a workload's need is unknown, as with looping users who take a row in every
- * iteration.
+ * is an error if the number of rows that a workload needs is unknown, as with looping users who
+ * take a row in every iteration.
  *
  * <p>Immutable.
  *
@@ -80,7 +80,10 @@ public final class Feeder<T> {
     return new Feeder<>(resource, new Source.JsonArray(resource), Order.CIRCULAR, false, false);
   }
 
-  /** Like {@link #json}, for a resource with one JSON object per line. An array is read, too. */
+  /**
+   * Like {@link #json}, for a resource with one JSON object per line. A JSON array is also
+   * accepted.
+   */
   public static Feeder<Row> jsonLines(String resource) {
     return new Feeder<>(resource, new Source.JsonLines(resource), Order.CIRCULAR, false, false);
   }
@@ -161,10 +164,10 @@ public final class Feeder<T> {
   }
 
   /**
-   * Gives each user one row for life, picked by {@link Iteration#user} instead of the iteration
-   * number. Users share rows only if there are more users than rows, or with {@link #random}. With
-   * {@link #once}, a workload that has more users than rows is rejected. In the open model each
-   * arrival is a new user, so nothing changes.
+   * Gives each user one row for its whole lifetime, picked by {@link Iteration#user} instead of the
+   * iteration number. Users share rows only if there are more users than rows, or with {@link
+   * #random}. With {@link #once}, a workload that has more users than rows is rejected. In the open
+   * model each arrival is a new user, so nothing changes.
    *
    * <p>It cannot be combined with {@link #untilUsedUp} or {@link #sameOnEveryDrone}.
    */

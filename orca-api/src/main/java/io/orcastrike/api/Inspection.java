@@ -6,7 +6,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Reads back what a test has built, for the engine and other tools. A load test does not need it.
+ * Gives the engine and other tools read access to plans and their parts. A load test does not need
+ * it.
  */
 @Experimental
 public final class Inspection {
@@ -32,7 +33,7 @@ public final class Inspection {
     return plan.finalChecks();
   }
 
-  /** Returns where rows come from. */
+  /** Returns the source of a feeder's rows. */
   public static <T> Source<T> source(Feeder<T> feeder) {
     return feeder.source();
   }
@@ -90,7 +91,7 @@ public final class Inspection {
   public record NamedCheck(String name, FinalCheck body) {}
 
   /**
-   * Where rows come from.
+   * The source of a feeder's rows.
    *
    * @param <T> the row type
    */

@@ -11,11 +11,12 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a scenario's body. The body is plain blocking code on a virtual thread: an exception
- * that leaves it makes the iteration a failed one.
+ * One run of a scenario's body. The body is plain blocking code on a virtual thread: if it throws
+ * an exception, the iteration fails.
  *
- * <p>Safe for use by threads that the body starts and waits for, as a browser loads what a page
- * needs; but {@link #row} and whatever uses {@link #random} are for the iteration's own thread.
+ * <p>Safe for use by threads that the body starts and waits for, for example to send requests in
+ * parallel. Only the iteration's own thread may use {@link #row} and the methods that depend on
+ * {@link #random}.
  *
  * <p>Steps, requests and phases are not counted once the iteration has ended. On the thread of
  * another iteration of the same workload they throw {@link UsageException}, so do not keep an
@@ -39,11 +40,11 @@ public interface Iteration {
   long user();
 
   /**
-   * Tells whether the load goes on for this user. It becomes false at the end of the workload, when
-   * a ramp down removes the user, when the user has left, and when the run is stopped. For fixed
-   * iterations, it also becomes false when the last workload with a duration has ended. A loop that
-   * asks can end normally, and what follows it is measured, within the {@linkplain
-   * LoadProfile#grace grace period}.
+   * Tells whether this user should keep generating load. It becomes false at the end of the
+   * workload, when a ramp down removes the user, when the user has left, and when the run is
+   * stopped. For fixed iterations, it also becomes false when the last workload with a duration has
+   * ended. A loop that calls this method can end normally, and the steps after the loop are
+   * measured, within the {@linkplain LoadProfile#grace grace period}.
    *
    * <pre>{@code
    * user.post("/login");
@@ -54,8 +55,8 @@ public interface Iteration {
    * user.post("/logout");
    * }</pre>
    *
-   * <p>Outside of a run, as in {@code orca check --once}, each place in the code gets true the
-   * first time that it asks, so a loop runs once.
+   * <p>Outside of a run, as in {@code orca check --once}, each call site gets true only the first
+   * time, so a loop runs once.
    */
   boolean isActive();
 
@@ -85,17 +86,17 @@ public interface Iteration {
 
   /**
    * Runs and times a named action. A step without steps inside it is a <em>request</em>, whatever
-   * its protocol. A step around others is a <em>group</em>, and is not among all requests. A group
-   * fails if a request inside it does, even if the exception is caught. A group that fails without
-   * a failed request counts as one more failed request, without a name or a time.
+   * its protocol. A step around others is a <em>group</em>, and does not count as a request. A
+   * group fails if a request inside it does, even if the exception is caught. A group that fails
+   * without a failed request counts as one more failed request, without a name or a time.
    *
    * <p>A step on another thread is inside the step that the iteration's own thread is in, unless
-   * that is the call of a client.
+   * that step is a client's call.
    *
-   * @return what the action returned
+   * @return the result of the action
    * @throws UsageException if the action returns a {@code Future} or {@code CompletionStage} that
    *     has not already succeeded; call its {@code get()} inside the action
-   * @throws Exception what the action threw, after counting the step as failed
+   * @throws Exception if the action throws it; the step counts as failed
    */
   <T extends @Nullable Object> T step(String name, Callable<T> action) throws Exception;
 
@@ -122,10 +123,11 @@ public interface Iteration {
    *     timeout fails, even if it meets the condition. A running attempt is not interrupted, so it
    *     needs a timeout of its own
    * @return the result that met the condition
-   * @throws TimeoutException if no result did in time; its message shows the last one
+   * @throws TimeoutException if no result met the condition in time; its message shows the last
+   *     result
    * @throws InterruptedException if the run is stopped early, or the grace period ends
    * @throws IllegalArgumentException if interval or timeout is not positive
-   * @throws Exception what an attempt or the condition threw, which ends the polling
+   * @throws Exception if an attempt or the condition throws it, which ends the polling
    */
   <T extends @Nullable Object> T poll(
       String name,
@@ -155,7 +157,7 @@ public interface Iteration {
 
   /**
    * Records a detail of a request, such as the time that the server reports for its database. A
-   * phase is not among all requests. Reports and thresholds call it {@code <request> > <phase>}.
+   * phase does not count as a request. Reports and thresholds call it {@code <request> > <phase>}.
    *
    * @param request the name of the step that it belongs to
    * @throws IllegalArgumentException if the duration is negative
@@ -174,11 +176,11 @@ public interface Iteration {
    * String token = it.userState("login", () -> logIn(it));
    * }</pre>
    *
-   * <p>Do not keep the iteration, or an object that holds it: the next iteration is another one.
+   * <p>Do not keep the iteration, or an object that holds it: each iteration is a new object.
    *
    * @param key identifies this piece of the user's state, by {@code equals}
-   * @return what {@code factory} created for this user and key, which may be null
-   * @throws E what the factory threw; nothing is kept, so the next call tries again
+   * @return the state that {@code factory} created for this user and key, which may be null
+   * @throws E if the factory throws it; nothing is kept, so the next call tries again
    */
   <T extends @Nullable Object, E extends Exception> T userState(Object key, Factory<T, E> factory)
       throws E;
@@ -188,7 +190,7 @@ public interface Iteration {
    * again. Use it to log in again after a token has expired. Does nothing if there is no such
    * state.
    *
-   * @throws Exception what closing the state threw, if it is {@link AutoCloseable}
+   * @throws Exception if the state is {@link AutoCloseable} and cannot be closed
    */
   void resetUserState(Object key) throws Exception;
 
@@ -202,7 +204,7 @@ public interface Iteration {
    *
    * @throws UsageException if the plan does not verify the ledger
    * @throws IllegalStateException if the iteration has ended
-   * @throws Exception what the action threw
+   * @throws Exception if the action throws it
    */
   @Experimental
   default void write(Ledger ledger, WriteAction action) throws Exception {
@@ -240,10 +242,10 @@ public interface Iteration {
   }
 
   /**
-   * Ends the iteration as failed, and makes its user leave for good, as after a failed login. The
-   * user's state is closed, and it starts no further iteration, even if the load rises again. The
-   * rest of its time counts as {@link Metric#failedTime}. An arrival has only this iteration, which
-   * simply fails. The report lists the reason among the errors.
+   * Ends the iteration as failed, and makes its user leave permanently, as after a failed login.
+   * The user's state is closed, and it starts no further iteration, even if the load rises again.
+   * The rest of its time counts as {@link Metric#failedTime}. An arrival has only this iteration,
+   * which simply fails. The report lists the reason among the errors.
    *
    * <pre>{@code
    * if (user.request().continueOnFailure().post("/login").failed()) {
@@ -253,7 +255,7 @@ public interface Iteration {
    *
    * <p>This method never returns: it throws an unchecked exception, which fails the steps around it
    * like any other. If the body catches that, {@link #isActive} is false from then on, and the user
-   * still leaves. The iteration still fails, unless it goes on until Orca interrupts it.
+   * still leaves. The iteration still fails, unless it keeps running until Orca interrupts it.
    *
    * @param reason why, in a few words for the result
    */
@@ -263,7 +265,7 @@ public interface Iteration {
   /**
    * Waits to simulate think time, which is excluded from the times of the scenario and of the steps
    * around it. On another thread, it is excluded only from that thread's steps. A busy drone ends a
-   * pause late, because it reads answers first. To wait for the target, use {@link #poll}.
+   * pause late, because it handles responses first. To wait for the target, use {@link #poll}.
    *
    * <p>A run may multiply all pauses by a factor ({@code --pause-scale}), even by 0.
    */
@@ -296,8 +298,8 @@ public interface Iteration {
   void record(String distribution, double value);
 
   /**
-   * Records whether something was the case, such as a cache hit, in a custom share. Unlike a {@link
-   * #check}, it is no assertion, so a share of 0 fails no run by itself.
+   * Records a yes-or-no outcome, such as a cache hit, in a custom share. Unlike a {@link #check},
+   * it is not an assertion, so a share of 0 does not by itself fail the run.
    *
    * @see Metric#share
    */
@@ -316,7 +318,7 @@ public interface Iteration {
    * Creates a piece of a user's state.
    *
    * @param <T> the type of the state
-   * @param <E> what it may throw; the compiler infers it
+   * @param <E> the type of exception that it may throw; the compiler infers it
    */
   @FunctionalInterface
   interface Factory<T extends @Nullable Object, E extends Exception> {
@@ -352,7 +354,7 @@ public interface Iteration {
   /** An action of a step that returns nothing. */
   @FunctionalInterface
   interface Action {
-    /** Runs the action; an exception is an error of the step. */
+    /** Runs the action; an exception fails the step. */
     void run() throws Exception;
   }
 }

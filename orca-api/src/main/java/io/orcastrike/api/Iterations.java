@@ -29,7 +29,9 @@ public sealed interface Iterations extends LoadProfile permits IterationsData {
         total(), users(), rampUp, pacing(), hasSessionPerIteration(), bounds());
   }
 
-  /** Sets the shortest time from one start of a user to its next, as {@link Users#pacing} does. */
+  /**
+   * Sets the minimum time between the starts of a user's iterations, as {@link Users#pacing} does.
+   */
   @CheckReturnValue
   default Iterations pacing(Duration pacing) {
     return new IterationsData(
@@ -73,16 +75,16 @@ public sealed interface Iterations extends LoadProfile permits IterationsData {
         bounds());
   }
 
-  /** Returns the iterations in the whole swarm. */
+  /** Returns the number of iterations in the whole swarm. */
   long total();
 
-  /** Returns the users in the whole swarm that share them. */
+  /** Returns the number of users in the whole swarm that share the iterations. */
   int users();
 
   /** Returns the time from the start of the first user to that of the last. */
   Duration rampUp();
 
-  /** Returns the shortest time from one start of a user to its next; zero means no pacing. */
+  /** Returns the minimum time between the starts of a user's iterations; zero means no pacing. */
   Duration pacing();
 
   /** Tells whether each iteration starts without the state of earlier ones. */

@@ -53,9 +53,9 @@ public record Ledger(
   }
 
   /**
-   * Returns this ledger for a system that may store a write again later, as a broker does that
-   * redelivers. When reading would otherwise end, Orca waits for this time and reads once more, to
-   * find such duplicates. What was found before still counts, so a write that missed the
+   * Returns this ledger for a system that may store a write again later, such as a broker that
+   * redelivers messages. When reading would otherwise end, Orca waits for this time and reads once
+   * more, to find such duplicates. What was found before still counts, so a write that missed the
    * {@linkplain Plan.Builder#verify deadline} stays lost. Stopping the run ends the wait, and the
    * run then cannot pass.
    *

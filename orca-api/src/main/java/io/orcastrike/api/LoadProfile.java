@@ -52,8 +52,8 @@ public sealed interface LoadProfile permits ArrivalRate, Users, Iterations {
    * ramp down removes their user. Without one, users get 30 s. Arrivals get 10 minutes, but end at
    * most 30 s after a {@linkplain #maxDuration maximum duration}.
    *
-   * <p>Then the iteration is interrupted. Calls in its {@code finally} blocks get 5 s more, and are
-   * not measured.
+   * <p>When the grace period ends, the iteration is interrupted. Calls in its {@code finally}
+   * blocks get 5 s more, and are not measured.
    *
    * <p>After the load, a request without an answer fails after 30 s, or after its own timeout or
    * this period if that is longer. An HTTP call that keeps receiving data has up to 10 minutes.

@@ -3,7 +3,7 @@ package io.orcastrike.api;
 import java.util.Map;
 
 /**
- * A load test: the class an author writes.
+ * A load test. Implement this interface to define a {@link Plan}.
  *
  * <p>It needs a public constructor without parameters. The leader and each drone get their own
  * instance, so fields are never shared between drones.
@@ -35,7 +35,8 @@ public interface LoadTest {
    *
    * @return values for every drone's {@link DroneContext#values()} and for {@link #tearDown}; at
    *     most 32 KB in all, and never a secret. For more data, see {@link Feeder#fromSetUp}.
-   * @throws Exception ends the run before any load; {@link #tearDown} is still called
+   * @throws Exception if setup fails; the run then ends before any load, and {@link #tearDown} is
+   *     still called
    */
   default Map<String, String> setUp(Parameters parameters) throws Exception {
     return Map.of();
@@ -48,7 +49,8 @@ public interface LoadTest {
    * the run is aborted meanwhile.
    *
    * @param values what {@code setUp} returned, empty when it failed
-   * @throws Exception is reported as a warning and does not change the result
+   * @throws Exception if cleanup fails; this is reported as a warning and does not change the
+   *     result
    */
   default void tearDown(Parameters parameters, Map<String, String> values) throws Exception {}
 
@@ -57,20 +59,22 @@ public interface LoadTest {
    * drone closes those that were opened with {@code open(drone)} or given to {@link
    * DroneContext#closeAtEnd}.
    *
-   * @throws Exception keeps this drone out of the run, with its reason
+   * @throws Exception if preparation fails; this drone then stays out of the run, and the reason is
+   *     reported
    */
   default void prepare(DroneContext context) throws Exception {}
 
   /**
-   * Does a drone's last work, once per run, even if {@link #prepare} failed. Most tests need none.
-   * It is called after the users' state is closed, while the drone's {@linkplain
+   * Cleans up on a drone, once per run, even if {@link #prepare} failed. Most tests need none. It
+   * is called after the users' state is closed, while the drone's {@linkplain
    * DroneContext#closeAtEnd resources} are still open, so it can delete what the load created.
    *
    * <p>It is interrupted after two minutes, and the leader waits for it before it calls {@link
    * #tearDown}. The limit is 10 s from the start of the call if the load did not end normally, or
    * if the run is stopped or aborted during the call.
    *
-   * @throws Exception is reported as a warning and does not change the result
+   * @throws Exception if cleanup fails; this is reported as a warning and does not change the
+   *     result
    */
   default void cleanup() throws Exception {}
 }

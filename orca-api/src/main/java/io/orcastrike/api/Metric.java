@@ -55,8 +55,8 @@ public sealed interface Metric permits AbstractMetric {
   /**
    * Returns a percentile of the {@linkplain Latency time} of requests.
    *
-   * @param percent above 0, at most 100, such as 99.9; what looks like a share, 0.5 to below 1, is
-   *     rejected
+   * @param percent above 0, at most 100, such as 99.9; a value from 0.5 to below 1 is rejected,
+   *     since it is probably meant as a fraction
    */
   static Latency percentile(double percent) {
     return new Latency(Definition.of(Kind.LATENCY, new Statistic.Percentile(percent)));
@@ -77,10 +77,10 @@ public sealed interface Metric permits AbstractMetric {
    * the test catches its exception. An iteration or a group that fails without a failed request, as
    * by a {@link Iteration#require}, counts as one more failed request.
    *
-   * <p>A limit above 5% that does not abort the run allows errors: the default thresholds on the
-   * share of errors and on {@link #failedTime} ignore the requests that it covers. A request that
-   * never succeeds, or stops succeeding, still fails the run, unless the plan has {@code
-   * errorRate().step(name).atMost(1)}.
+   * <p>A threshold that has a limit above 5% and does not abort the run allows errors: the default
+   * thresholds on the share of errors and on {@link #failedTime} ignore the requests that it
+   * covers. A request that never succeeds, or stops succeeding, still fails the run, unless the
+   * plan has {@code errorRate().step(name).atMost(1)}.
    */
   static ErrorRate errorRate() {
     return new ErrorRate(Definition.of(Kind.ERROR_RATE, "errorRate"));
@@ -136,7 +136,7 @@ public sealed interface Metric permits AbstractMetric {
 
   /**
    * Returns the share of the users' time, 0 to 1, that a workload spent in failed requests, in the
-   * {@linkplain Users waits after failures}, and away after {@code Iteration.leave}. A user who
+   * {@linkplain Users waits after failures}, and absent after {@code Iteration.leave}. A user who
    * waits for a timeout starts nothing else, so the error rate alone understates a hang. Only
    * available for the whole run, and not for an arrival rate.
    */
@@ -205,8 +205,8 @@ public sealed interface Metric permits AbstractMetric {
 
   /**
    * Returns what an iteration costs the system under test, after the warm-up and summed over all
-   * watched processes. It is rounded to a tenth, or to as many decimals as the bound has, but keeps
-   * two significant digits unless the bound is 0. Only available for the whole run.
+   * watched processes. It is rounded to a tenth, or to as many decimals as the limit has, but keeps
+   * two significant digits unless the limit is 0. Only available for the whole run.
    */
   @Experimental
   static WithMaximum perIteration(Cost cost) {
@@ -257,13 +257,13 @@ public sealed interface Metric permits AbstractMetric {
    */
   Optional<String> subject();
 
-  /** Returns which figure of many values it is, if it is one. */
+  /** Returns the statistic, such as a percentile or the mean, if this metric has one. */
   Optional<Statistic> statistic();
 
   /**
    * Returns a threshold whose comparison is only known at run time.
    *
-   * @param bound in the {@linkplain Kind#unit unit} of the metric
+   * @param bound the limit, in the {@linkplain Kind#unit unit} of the metric
    * @throws IllegalArgumentException if the metric has no limit in that direction
    */
   @CheckReturnValue
@@ -291,8 +291,8 @@ public sealed interface Metric permits AbstractMetric {
     }
 
     /**
-     * Narrows this metric to the requests, groups or phases of a name. A group stands for a request
-     * of the same name inside it.
+     * Narrows this metric to the requests, groups or phases of a name. If a group contains a
+     * request of the same name, only the group counts.
      */
     @CheckReturnValue
     public M step(String name) {
@@ -308,7 +308,7 @@ public sealed interface Metric permits AbstractMetric {
     /**
      * Exempts the requests with these names from {@link #eachRequest}, as in {@code
      * p95().eachRequest().except("chat")}. The default thresholds still apply to them. A name that
-     * no step of the run has is a warning.
+     * matches no step of the run causes a warning.
      *
      * @throws IllegalStateException unless it follows {@link #eachRequest}
      */
@@ -357,13 +357,13 @@ public sealed interface Metric permits AbstractMetric {
       return definition.failuresToo();
     }
 
-    /** Passes if the metric is below the bound. */
+    /** Passes if the metric is below the limit. */
     @CheckReturnValue
     public Threshold below(Duration bound) {
       return compare(BELOW, millis(bound));
     }
 
-    /** Passes if the metric is at most the bound. */
+    /** Passes if the metric is at most the limit. */
     @CheckReturnValue
     public Threshold atMost(Duration bound) {
       return compare(AT_MOST, millis(bound));
@@ -380,13 +380,13 @@ public sealed interface Metric permits AbstractMetric {
       super(definition, ErrorRate::new);
     }
 
-    /** Passes if the share is below the bound. 0.01 is 1%, and 1 is rejected. */
+    /** Passes if the share is below the limit. 0.01 is 1%, and 1 is rejected. */
     @CheckReturnValue
     public Threshold below(double bound) {
       return compare(BELOW, bound);
     }
 
-    /** Passes if the share is at most the bound. 1 allows everything. */
+    /** Passes if the share is at most the limit. 1 allows everything. */
     @CheckReturnValue
     public Threshold atMost(double bound) {
       return compare(AT_MOST, bound);
@@ -423,7 +423,7 @@ public sealed interface Metric permits AbstractMetric {
       return compare(AT_MOST, rate);
     }
 
-    /** Compares throughput with a rate, in whose unit results show both. */
+    /** Compares throughput with a rate. Results show both in the rate's unit. */
     @CheckReturnValue
     @Experimental
     public Threshold compare(Threshold.Comparison comparison, Rate rate) {
@@ -437,82 +437,82 @@ public sealed interface Metric permits AbstractMetric {
       super(definition, Count::new);
     }
 
-    /** Passes if the number is above the bound. */
+    /** Passes if the number is above the limit. */
     @CheckReturnValue
     public Threshold above(long bound) {
       return compare(ABOVE, (double) bound);
     }
 
-    /** Passes if the number is at least the bound. */
+    /** Passes if the number is at least the limit. */
     @CheckReturnValue
     public Threshold atLeast(long bound) {
       return compare(AT_LEAST, (double) bound);
     }
 
-    /** Passes if the number is below the bound. */
+    /** Passes if the number is below the limit. */
     @CheckReturnValue
     public Threshold below(long bound) {
       return compare(BELOW, (double) bound);
     }
 
-    /** Passes if the number is at most the bound. */
+    /** Passes if the number is at most the limit. */
     @CheckReturnValue
     public Threshold atMost(long bound) {
       return compare(AT_MOST, (double) bound);
     }
   }
 
-  /** A plain number or a share that can be too high. */
+  /** A plain number or a share that takes an upper limit. */
   sealed class WithMaximum extends AbstractMetric {
     WithMaximum(Definition definition) {
       super(definition);
     }
 
-    /** Passes if the metric is below the bound. For a share, 0.01 is 1%, and 1 is rejected. */
+    /** Passes if the metric is below the limit. For a share, 0.01 is 1%, and 1 is rejected. */
     @CheckReturnValue
     public Threshold below(double bound) {
       return compare(BELOW, bound);
     }
 
-    /** Passes if the metric is at most the bound. For a share, 1 allows everything. */
+    /** Passes if the metric is at most the limit. For a share, 1 allows everything. */
     @CheckReturnValue
     public Threshold atMost(double bound) {
       return compare(AT_MOST, bound);
     }
   }
 
-  /** A share that can be too low. */
+  /** A share that takes a lower limit. */
   final class WithMinimum extends AbstractMetric {
     WithMinimum(Definition definition) {
       super(definition);
     }
 
-    /** Passes if the share is above the bound. 0.99 is 99%, and 1 is rejected. */
+    /** Passes if the share is above the limit. 0.99 is 99%, and 1 is rejected. */
     @CheckReturnValue
     public Threshold above(double bound) {
       return compare(ABOVE, bound);
     }
 
-    /** Passes if the share is at least the bound. 0 allows everything. */
+    /** Passes if the share is at least the limit. 0 allows everything. */
     @CheckReturnValue
     public Threshold atLeast(double bound) {
       return compare(AT_LEAST, bound);
     }
   }
 
-  /** A plain number or a share that can be too high or too low. */
+  /** A plain number or a share that takes an upper or a lower limit. */
   final class WithBothLimits extends WithMaximum {
     WithBothLimits(Definition definition) {
       super(definition);
     }
 
-    /** Passes if the metric is above the bound. For a share, 0.99 is 99%, and 1 is rejected. */
+    /** Passes if the metric is above the limit. For a share, 0.99 is 99%, and 1 is rejected. */
     @CheckReturnValue
     public Threshold above(double bound) {
       return compare(ABOVE, bound);
     }
 
-    /** Passes if the metric is at least the bound. For a share, 0 allows everything. */
+    /** Passes if the metric is at least the limit. For a share, 0 allows everything. */
     @CheckReturnValue
     public Threshold atLeast(double bound) {
       return compare(AT_LEAST, bound);
@@ -547,7 +547,7 @@ public sealed interface Metric permits AbstractMetric {
       /** Found, but never written. */
       UNEXPECTED;
 
-      /** Returns the number of these anomalies in the ledger of a name. */
+      /** Returns the number of these anomalies in the named ledger. */
       public OfLedger of(String ledger) {
         return new OfLedger(this, ledger);
       }
@@ -558,7 +558,7 @@ public sealed interface Metric permits AbstractMetric {
       this.anomaly = anomaly;
     }
 
-    /** Returns what is counted. */
+    /** Returns the kind of anomaly that is counted. */
     public Anomaly anomaly() {
       return anomaly;
     }

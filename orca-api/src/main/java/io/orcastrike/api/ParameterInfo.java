@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param name as the test spells it
  * @param type the type that the test asked for
  * @param required whether the test read it without a default
- * @param defaultValue as one would give it, such as {@code 30s}; empty if there is none
+ * @param defaultValue in command-line form, such as {@code 30s}; empty if there is none
  */
 @Experimental
 public record ParameterInfo(

@@ -188,8 +188,8 @@ public final class Plan {
     /**
      * Adds a scenario to the most recently added workload.
      *
-     * @param weight its share of the workload's iterations, relative to the other weights. With 0
-     *     it does not run, and thresholds that name it are left out.
+     * @param weight its share of the workload's iterations, relative to the other weights. With
+     *     weight 0, the scenario does not run, and thresholds that name it are left out.
      */
     public Builder scenario(String name, int weight, Scenario body) {
       if (workloads.isEmpty()) {
@@ -217,7 +217,8 @@ public final class Plan {
 
     /**
      * Adds a threshold. It replaces only a default threshold on the same figure, and only for the
-     * requests that it covers. A limit of 5% or less on the errors of the whole run replaces none.
+     * requests that it covers. A threshold on the error rate of the whole run replaces no default
+     * if its limit is 5% or less.
      */
     public Builder threshold(Threshold threshold) {
       thresholds.add(threshold);
@@ -232,7 +233,7 @@ public final class Plan {
      * drones. If it fails or an acknowledged write is missing, it is called again until the
      * deadline. The last call decides, and if that one fails, the run is inconclusive. One call may
      * take as long as the deadline, or one minute if that is longer. The settings of the ledger
-     * given here apply to all writes to a ledger of its name.
+     * given here apply to all writes to any ledger with the same name.
      *
      * @param deadline how long a write may take to appear once reading has begun; zero reads once
      */

@@ -1,6 +1,6 @@
 package io.orcastrike.api;
 
-/** Ends an iteration whose {@link Iteration#require} did not hold. */
+/** Thrown to end an iteration when {@link Iteration#require} fails. */
 public class RequirementException extends RuntimeException {
   /** Creates the exception for the requirement of that name. */
   public RequirementException(String requirement) {

@@ -9,8 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of a file: fields by name. Orca's clients send a row from a JSON file as the object that it
- * was, and any other row as a flat JSON object of strings.
+ * A row of a file: fields by name. Orca's clients send a row from a JSON file as the original JSON
+ * object, and any other row as a flat JSON object of strings.
  *
  * <p>Immutable.
  */
@@ -48,8 +48,8 @@ public final class Row {
   /**
    * Returns a field.
    *
-   * @throws IllegalArgumentException if there is none of that name; {@link #fields} has the
-   *     optional ones
+   * @throws IllegalArgumentException if there is no such field; use {@link #fields} for optional
+   *     fields
    */
   public String text(String field) {
     String value = fields.get(field);

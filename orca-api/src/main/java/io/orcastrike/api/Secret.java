@@ -17,7 +17,7 @@ public final class Secret {
     return value;
   }
 
-  /** Returns a mask. */
+  /** Returns a mask instead of the value. */
   @Override
   public String toString() {
     return "***";

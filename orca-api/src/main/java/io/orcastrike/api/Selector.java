@@ -5,14 +5,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a metric looks at: requests, a step or iterations, of one scenario or of all.
+ * The part of a run that a metric measures: requests, a step or iterations, of one scenario or of
+ * all.
  *
  * <p>Immutable.
  *
  * @param scenario empty: every scenario
  * @param scope what is measured within it
  * @param step the name for {@link Scope#STEP}; with {@link Scope#EACH_REQUEST}, the one request
- *     that is being looked at, if any
+ *     that is being evaluated, if any
  */
 @Experimental
 public record Selector(Optional<String> scenario, Scope scope, Optional<String> step) {

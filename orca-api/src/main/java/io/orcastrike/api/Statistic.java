@@ -3,7 +3,7 @@ package io.orcastrike.api;
 import io.orcastrike.api.internal.Formats;
 
 /**
- * Which figure of a distribution a metric looks at.
+ * The figure of a distribution that a metric measures, such as a percentile.
  *
  * <p>Immutable.
  */

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pass/fail rule on the merged results. It compares a metric with a bound, over the whole run or
+ * A pass/fail rule on the merged results. It compares a metric with a limit, over the whole run or
  * a period of it, and optionally at the end of every sliding window. Create one from a {@link
  * Metric}.
  *
@@ -88,7 +88,7 @@ public final class Threshold {
       this.unit = unit;
     }
 
-    /** Returns the unit of the bound and of the observed value. */
+    /** Returns the unit of the limit and of the observed value. */
     public Unit unit() {
       return unit;
     }
@@ -127,7 +127,7 @@ public final class Threshold {
     }
   }
 
-  /** The unit of a bound. */
+  /** The unit of a limit. */
   public enum Unit {
     /** Milliseconds. */
     MILLISECONDS("ms"),
@@ -150,15 +150,15 @@ public final class Threshold {
     }
   }
 
-  /** On which side of the bound a metric passes. */
+  /** On which side of the limit a metric passes. */
   public enum Comparison {
-    /** Less than the bound. */
+    /** Less than the limit. */
     BELOW("<"),
-    /** Less than or equal to the bound. */
+    /** Less than or equal to the limit. */
     AT_MOST("<="),
-    /** More than the bound. */
+    /** More than the limit. */
     ABOVE(">"),
-    /** More than or equal to the bound. */
+    /** More than or equal to the limit. */
     AT_LEAST(">=");
 
     private final String symbol;
@@ -172,7 +172,7 @@ public final class Threshold {
       return symbol;
     }
 
-    /** Tells whether the bound is a minimum rather than a maximum. */
+    /** Tells whether the limit is a minimum rather than a maximum. */
     public boolean isMinimum() {
       return this == ABOVE || this == AT_LEAST;
     }
@@ -198,15 +198,16 @@ public final class Threshold {
   }
 
   /**
-   * Applies this threshold only to what ended after a time. The warm-up stays excluded.
+   * Applies this threshold only to measurements that ended after the given time. The warm-up stays
+   * excluded.
    *
    * <pre>{@code
    * p95().below(ofMillis(200)).from(ofMinutes(6))  // has it recovered by minute 6?
    * }</pre>
    *
-   * <p>If all limits on {@link Metric#errorRate} have a period, the default thresholds on the share
-   * of errors, checks and failed time judge only those periods. A limit on one step does that only
-   * for the errors of that step.
+   * <p>If all thresholds on {@link Metric#errorRate} have a period, the default thresholds on the
+   * share of errors, checks and failed time judge only those periods. A threshold on one step does
+   * that only for the errors of that step.
    *
    * @param time whole seconds since the start of the run
    */
@@ -220,20 +221,23 @@ public final class Threshold {
     return when.from;
   }
 
-  /** Applies this threshold only to what ended before a time; otherwise as {@link #from}. */
+  /**
+   * Applies this threshold only to measurements that ended before the given time; otherwise as
+   * {@link #from}.
+   */
   @CheckReturnValue
   public Threshold until(Duration time) {
     return with(new When(from(), Optional.of(time), over(), aborts()));
   }
 
-  /** Returns when its period ends; empty: with the run. */
+  /** Returns when its period ends; empty if it lasts until the end of the run. */
   public Optional<Duration> until() {
     return when.until;
   }
 
   /**
    * Also evaluates every sliding window of this length, and fails if any of them fails. For a count
-   * or a counter, the bound then applies to each window instead of the total. A window that is
+   * or a counter, the limit then applies to each window instead of the total. A window that is
    * longer than the run, or than the threshold's period, is the whole run or period.
    *
    * @param window whole seconds
@@ -249,8 +253,9 @@ public final class Threshold {
   }
 
   /**
-   * Aborts the run as soon as this threshold is breached. Without a window, the figure so far is
-   * judged, but a minimum on a count, a throughput or a highest value waits for the end of the run.
+   * Aborts the run as soon as this threshold is breached. Without a window, the running total is
+   * evaluated. A lower limit on a count, a throughput or a highest value is checked only at the end
+   * of the run.
    */
   @CheckReturnValue
   public Threshold abort() {
@@ -271,17 +276,17 @@ public final class Threshold {
     return metric;
   }
 
-  /** Returns on which side of the bound it passes. */
+  /** Returns on which side of the limit it passes. */
   public Comparison comparison() {
     return comparison;
   }
 
-  /** Returns the bound, in the {@linkplain Kind#unit unit} of the metric. */
+  /** Returns the limit, in the {@linkplain Kind#unit unit} of the metric. */
   public double bound() {
     return bound;
   }
 
-  /** Returns the bound of a throughput, with the unit that its author used; otherwise empty. */
+  /** Returns the limit of a throughput, with the unit that its author used; otherwise empty. */
   @Experimental
   public Optional<Rate> boundRate() {
     return metric.kind() == Kind.THROUGHPUT
@@ -308,7 +313,7 @@ public final class Threshold {
     return List.of(metric, comparison, bound, when);
   }
 
-  /** Returns the rule as people read it, such as {@code p95(step pay) < 800 ms over 30 s}. */
+  /** Returns the rule in readable form, such as {@code p95(step pay) < 800 ms over 30 s}. */
   @Override
   public String toString() {
     return metric + " " + comparison.symbol() + " " + limitText();

@@ -11,10 +11,10 @@ import java.util.Optional;
  *
  * <p>If an exception ends an iteration and no pause followed the failure, the user waits as long as
  * one of the scenario's pauses takes on average, so that failures do not raise the load. If the
- * scenario succeeds without pauses, the user does not wait. Until it has paused or succeeded, the
- * wait is 1 s. Both {@link #pacing} and {@link #pauseBetween} replace this wait. An exception
- * outside any step is seen only when it ends the iteration, so a pause in a {@code finally} block
- * does not replace the wait.
+ * scenario succeeds without pauses, the user does not wait. Until the scenario has paused or
+ * succeeded once, the wait is 1 s. Both {@link #pacing} and {@link #pauseBetween} replace this
+ * wait. An exception outside any step is seen only when it ends the iteration, so a pause in a
+ * {@code finally} block does not replace the wait.
  *
  * <p>A user whom a ramp down removes finishes its iteration, within the {@linkplain #grace grace
  * period}.
@@ -45,10 +45,10 @@ public sealed interface Users extends LoadProfile permits UsersData {
   }
 
   /**
-   * Sets the shortest time from one start of a user to its next. If an iteration takes longer, the
-   * next one starts right after it. The users' first starts are spread over one such interval, so
-   * 30 users with a pacing of 10 s start 3 iterations a second. A run that reaches less than 80% of
-   * that rate gets a warning.
+   * Sets the minimum time between the starts of a user's iterations. If an iteration takes longer,
+   * the next one starts right after it. The users' first starts are spread over one such interval,
+   * so 30 users with a pacing of 10 s start 3 iterations a second. A run that reaches less than 80%
+   * of that rate gets a warning.
    */
   @CheckReturnValue
   default Users pacing(Duration pacing) {
@@ -113,13 +113,13 @@ public sealed interface Users extends LoadProfile permits UsersData {
         bounds());
   }
 
-  /** Returns the users at the start. */
+  /** Returns the number of users at the start. */
   int start();
 
   /** Returns the stages of the curve, in order. */
   List<Stage> stages();
 
-  /** Returns the shortest time from one start of a user to its next; zero means no pacing. */
+  /** Returns the minimum time between the starts of a user's iterations; zero means no pacing. */
   Duration pacing();
 
   /** Returns the pause after each iteration, if any. */

@@ -39,7 +39,7 @@ public interface Wait<M> {
    * @param wanted called on this thread
    * @throws TimeoutException if nothing matches in time
    * @throws IOException if the connection ends first
-   * @throws Exception what the trigger or the condition threw
+   * @throws Exception if the trigger or the condition throws it
    */
   M await(Condition<? super M> wanted) throws Exception;
 

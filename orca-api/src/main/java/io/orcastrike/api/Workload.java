@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param profile how much load over time
  * @param scenarios the mix, at least one
  * @param after the workload that must have finished before this one starts, if any
- * @param delay the time from then, or else from the start of the run, to its own start
+ * @param delay how long this workload waits after that one has finished, or else after the start of
+ *     the run
  */
 @Experimental
 public record Workload(

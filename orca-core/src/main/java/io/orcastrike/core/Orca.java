@@ -110,7 +110,7 @@ public final class Orca {
   /**
    * Lists the tests in a jar, without running any of its code; see {@link TestBundle#tests}.
    *
-   * @param address what the loader understands, such as {@code com.acme:shop-load:1.2}
+   * @param address an address that the loader understands, such as {@code com.acme:shop-load:1.2}
    * @return an address for each, such as {@code com.acme:shop-load:1.2#com.acme.Browse}
    * @throws TestNotFoundException if the files cannot be found or read
    */
@@ -123,8 +123,8 @@ public final class Orca {
 
   /**
    * Closes the class loaders that {@link Builder#describe} has kept, and their files. Call this
-   * when an application shuts down while its JVM goes on. Runs are not affected, and tests can
-   * still be described afterwards.
+   * when an application shuts down while its JVM keeps running. Runs are not affected, and tests
+   * can still be described afterwards.
    */
   @Experimental
   public static void closeDescribedTests() {
@@ -261,7 +261,7 @@ public final class Orca {
 
     /**
      * Divides the load among at least {@code min} drones. On a swarm, others join the team if they
-     * are ready within 5 s of those, up to a total of {@code max}.
+     * are ready within 5 s of the first {@code min}, up to a total of {@code max}.
      */
     @Experimental
     public Builder drones(int min, int max) {
@@ -375,7 +375,8 @@ public final class Orca {
 
     /**
      * Replaces the plan's load profiles with a steady load. It ramps up linearly and is split among
-     * workloads in proportion to their peaks. Users beside arrivals stay at the plan's maximum.
+     * workloads in proportion to their peaks. In a plan that has both arrivals and users, the users
+     * stay at their planned maximum.
      *
      * @param load the total arrivals per second or, in a plan without an arrival rate, users
      * @param settle the ramp-up time, which is warm-up and not evaluated
@@ -388,10 +389,10 @@ public final class Orca {
 
     /**
      * Like {@link #steady(double, Duration, Duration)}, for visitors who stay so long that the load
-     * takes time to build up. The warm-up goes on for the length of a journey: arrivals keep their
-     * full rate, and users ramp up over that time. Requests and iterations that end after it are
-     * evaluated, whenever they began. At the end of the load, a visitor waits only for the request
-     * that is under way, and is then cut off, which is no failure.
+     * takes time to build up. The warm-up continues for the length of a journey: arrivals keep
+     * their full rate, and users ramp up over that time. Requests and iterations that end after it
+     * are evaluated, whenever they began. At the end of the load, a visitor waits only for the
+     * request that is in progress, and is then cut off, which is not a failure.
      *
      * @param journey how long a visitor stays, pauses included; zero turns all of this off
      */
@@ -443,7 +444,7 @@ public final class Orca {
      *
      * @param template an http or https URL with {@code {traceId}} in place of the id, such as
      *     {@code http://localhost:16686/trace/{traceId}}
-     * @throws IllegalArgumentException if it is no such URL, or has a user name or password
+     * @throws IllegalArgumentException if it is not such a URL, or has a user name or password
      */
     @Experimental
     public Builder traceUrl(String template) {
@@ -479,15 +480,15 @@ public final class Orca {
 
     /**
      * Lets each in-process drone write a {@linkplain DroneBuilder#requestLog request log} to this
-     * folder. The drones of a swarm have their own setting, so a run {@linkplain #on on one}
-     * rejects this.
+     * folder. The drones of a swarm have their own setting, so a run {@linkplain #on on a swarm}
+     * rejects this setting.
      */
     public Builder requestLog(Path path) {
       requestLog = Optional.of(path);
       return this;
     }
 
-    /** Hands results to a sink, which the run closes. */
+    /** Adds a sink that receives the results. The run closes the sink. */
     public Builder sink(ResultSink sink) {
       sinks.add(sink);
       return this;

@@ -24,7 +24,7 @@ public interface Run extends AutoCloseable {
   /** Returns the run's id, which sorts by time. */
   String id();
 
-  /** Returns what the run is doing, at most about a second ago. */
+  /** Returns the state of the run, at most about a second old. */
   RunState state();
 
   /**
@@ -48,7 +48,7 @@ public interface Run extends AutoCloseable {
   Optional<RunReport> report();
 
   /**
-   * Returns what happened to the sinks, without waiting.
+   * Returns the delivery status of the sinks, without waiting.
    *
    * @throws IllegalStateException if the run has no {@link #report} yet
    */
@@ -73,7 +73,7 @@ public interface Run extends AutoCloseable {
    * <p>It interrupts a {@code tearDown} that is running, but does not skip one that is yet to
    * begin.
    *
-   * <p>Call it alone when something went wrong. To cancel a sound run at once, call {@code stop}
+   * <p>Call it alone when something went wrong. To cancel a healthy run at once, call {@code stop}
    * first, so that the verdict is {@link Verdict#INTERRUPTED}.
    */
   void abort(String reason);
@@ -92,7 +92,7 @@ public interface Run extends AutoCloseable {
    * passed still fails if a required sink lost data, its result could not be saved, or its baseline
    * rejects it.
    *
-   * @throws InterruptedException if the calling thread is interrupted; the run goes on
+   * @throws InterruptedException if the calling thread is interrupted; the run continues
    * @throws IllegalStateException if the leader failed and could not make a report
    */
   RunOutcome outcome() throws InterruptedException;
@@ -102,7 +102,7 @@ public interface Run extends AutoCloseable {
    * #outcome}.
    *
    * @return the report, even if the load never started
-   * @throws InterruptedException if the calling thread is interrupted; the run goes on
+   * @throws InterruptedException if the calling thread is interrupted; the run continues
    * @throws IllegalStateException if the leader failed and could not make a report
    */
   RunReport await() throws InterruptedException;

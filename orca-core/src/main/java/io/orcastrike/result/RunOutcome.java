@@ -10,7 +10,7 @@ import io.orcastrike.api.Experimental;
  * @param exitCode the exit code that the command line gives for such a run
  * @param answer the outcome in words, such as {@code NOT COMPLETED} or {@code WORSE}, and why
  * @param report what was measured, with the verdict on the load alone
- * @param deliveries what happened to the sinks
+ * @param deliveries the delivery status of the sinks
  */
 public record RunOutcome(int exitCode, Answer answer, RunReport report, Deliveries deliveries) {
   /** Creates an outcome. Later versions may add components. */

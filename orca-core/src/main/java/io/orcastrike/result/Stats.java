@@ -49,10 +49,10 @@ public interface Stats {
     /** A step without steps inside it. */
     REQUEST,
     /**
-     * The requests of a scenario that have no name. An iteration without steps is one. So is,
-     * without a time, an iteration or a group that failed without a failed request, and an
-     * iteration that only polled, or only held a socket or a stream after the warm-up. A request
-     * without a time adds nothing to a throughput.
+     * The requests of a scenario that have no name. An iteration without steps counts as one such
+     * request. The following count as one without a time: an iteration or a group that failed
+     * without a failed request, and an iteration that only polled, or only held a socket or a
+     * stream after the warm-up. A request without a time adds nothing to a throughput.
      */
     UNNAMED,
     /** A detail of a request, such as connecting or the gap between two messages. */
@@ -133,7 +133,7 @@ public interface Stats {
   List<Stats> children();
 
   /**
-   * What ended in some seconds of the run.
+   * The figures of the steps or iterations that ended in one interval of the run.
    *
    * @param toSecond exclusive
    * @param succeeded as a {@linkplain Stats#throughput throughput} counts them
@@ -160,8 +160,8 @@ public interface Stats {
   Stats scenario(String name);
 
   /**
-   * Returns the sum of the requests, groups or phases of a name, at any depth. A group stands for a
-   * request of the same name inside it.
+   * Returns the sum of the requests, groups or phases of a name, at any depth. If a group contains
+   * a request of the same name, only the group counts.
    */
   Stats step(String name);
 
@@ -184,7 +184,7 @@ public interface Stats {
     return count() == 0 ? OptionalDouble.empty() : OptionalDouble.of((double) failed() / count());
   }
 
-  /** Returns the median time; empty without any, as are all other figures of time. */
+  /** Returns the median time. Like the other times, it is empty if no time was recorded. */
   default Optional<Duration> p50() {
     return percentile(50);
   }

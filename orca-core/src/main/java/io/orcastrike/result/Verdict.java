@@ -10,7 +10,7 @@ public enum Verdict {
    * The command, the plan or a parameter was wrong, or an iteration found a mistake in the test.
    */
   USAGE(2),
-  /** No quorum of drones, or a server that is needed was out of reach. */
+  /** Too few drones joined, or a required server was unreachable. */
   NO_QUORUM(3),
   /**
    * No load started, because the test could not be set up or prepared, or a required sink's check
@@ -25,9 +25,9 @@ public enum Verdict {
   INCONCLUSIVE(98),
   /** A threshold failed, had no data, or aborted the run; or nothing was measured. */
   FAILED(99),
-  /** Stopped by Ctrl-C or on request, with the full result up to then. */
+  /** Stopped by Ctrl-C or on request, with the full result up to that point. */
   INTERRUPTED(130),
-  /** Stopped by a termination signal, with the result up to then. */
+  /** Stopped by a termination signal, with the result up to that point. */
   TERMINATED(143);
 
   private final int exitCode;

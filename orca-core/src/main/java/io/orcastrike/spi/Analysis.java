@@ -25,13 +25,14 @@ import java.util.Set;
 @Experimental
 public interface Analysis {
   /**
-   * Returns what to add to the result. Called on the leader's thread after the probes have stopped,
-   * so it must not block. It cannot change the verdict, and an exception becomes a warning.
+   * Returns the additions to the run's report. Called on the leader's thread after the probes have
+   * stopped, so it must not block. It cannot change the verdict, and an exception becomes a
+   * warning.
    */
   Result analyze(Run run);
 
   /**
-   * What was measured in a run.
+   * The measurements of a run.
    *
    * @param load the slots after the warm-up, in order
    * @param series of all probes, with a point for each slot; they include the warm-up
@@ -51,7 +52,7 @@ public interface Analysis {
       List<CostResult> costs,
       Map<String, Double> countedUntil) {}
 
-  /** Additions to the parts of a run's report that have the same names. */
+  /** Additions to a run's report. Each component is added to the report's part of the same name. */
   @Experimental
   record Result(
       List<Finding> findings,

@@ -8,8 +8,8 @@ import io.orcastrike.result.RunReport;
 
 /**
  * A sink that passes every method of {@link ResultSink} on to another, including those that later
- * versions add. A subclass overrides only what it changes. To wrap an {@link IntervalSink} , it
- * must also implement that interface and pass on its methods.
+ * versions add. A subclass overrides only what it changes. To wrap an {@link IntervalSink}, it must
+ * also implement that interface and pass on its methods.
  */
 @Experimental
 public abstract class ForwardingSink implements ResultSink {

@@ -13,8 +13,8 @@ import io.orcastrike.result.RecordedInterval;
 public interface IntervalSink extends ResultSink {
 
   /**
-   * Returns a view of any sink that {@link #isRequired}. A sink that takes no intervals has nothing
-   * to check, and its delivery is complete once {@link #ended} has returned.
+   * Wraps any sink so that it is {@linkplain #isRequired required}. A sink that takes no intervals
+   * has nothing to check, and its delivery is complete once {@link #ended} has returned.
    */
   static IntervalSink required(ResultSink sink) {
     return new RequiredSink(sink);

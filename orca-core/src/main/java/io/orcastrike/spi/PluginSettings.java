@@ -12,8 +12,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link Provider} is given besides an address. Settings are named like options, and come
- * from the same variables: {@code chat-channel} is in {@code ORCA_CHAT_CHANNEL}.
+ * The settings that a {@link Provider} receives in addition to an address. Settings are named like
+ * options, and come from the same variables: {@code chat-channel} is in {@code ORCA_CHAT_CHANNEL}.
  *
  * <p>Immutable.
  */

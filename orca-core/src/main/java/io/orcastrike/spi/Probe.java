@@ -10,7 +10,7 @@ import java.util.Set;
 
 /**
  * Watches the system under test from the leader. Its series become part of the run's journal,
- * progress and result. A probe that fails or hangs costs a warning, and never stops the load.
+ * progress and result. A probe that fails or hangs causes a warning, and never stops the load.
  *
  * <p>One probe may serve many runs, as in a capacity search.
  */
@@ -22,7 +22,7 @@ public interface Probe {
 
   /**
    * Returns the passwords and tokens that the probe sends; none by default. A server may quote
-   * them, so they are masked in what this probe records or throws. One of up to ten lowercase
+   * them, so they are masked in what this probe records or throws. A secret of up to ten lowercase
    * letters is masked only in warnings and errors, since it may well be a part of a name.
    */
   default List<String> secrets() {
@@ -33,19 +33,19 @@ public interface Probe {
    * Starts watching in the background. Called before the drones are asked to join. The run waits 15
    * s for it, and then interrupts it.
    *
-   * @return closed after the load; it has 10 s to record what is still on its way
+   * @return a handle that is closed after the load; the probe then has 10 s to record pending data
    * @throws Exception with the reason and a remedy; it is logged before the load starts, and
    *     becomes a warning of the result
    */
   AutoCloseable start(Recorder recorder) throws Exception;
 
   /**
-   * Takes a probe's measurements. Each covers a period, by the leader's wall clock, and is spread
-   * over the seconds of that period. Parts outside the load are dropped, as is NaN. Values beyond
-   * 1e18, including infinity, count as 1e18, with a warning. If a metric's description changes, the
-   * last one is kept.
+   * Receives a probe's measurements. Each covers a period, by the leader's wall clock, and is
+   * spread over the seconds of that period. Parts outside the load are dropped, as is NaN. Values
+   * beyond 1e18, including infinity, count as 1e18, with a warning. If a metric's description
+   * changes, the last one is kept.
    *
-   * <p>A probe may have 100 metrics, plus 100 that thresholds name. Further ones cost a warning:
+   * <p>A probe may have 100 metrics, plus 100 that thresholds name. Further ones cause a warning:
    * they are dropped, or combined into one if a threshold names them. A metric's texts are clipped
    * to 300 characters; a clipped source or name ends with a digest that keeps it distinct.
    *
@@ -114,7 +114,10 @@ public interface Probe {
      */
     String mask(String name);
 
-    /** Adds a warning to the result. Repeats are dropped, as is all beyond the probe's tenth. */
+    /**
+     * Adds a warning to the result. Duplicates are dropped, and only a probe's first ten warnings
+     * are kept.
+     */
     void warn(String text);
 
     /**

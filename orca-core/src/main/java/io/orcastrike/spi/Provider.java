@@ -5,9 +5,9 @@ import io.orcastrike.api.internal.Addresses;
 import java.util.Set;
 
 /**
- * What {@link SinkProvider} and {@link TransportProvider} have in common: they are found by {@link
- * java.util.ServiceLoader}, and chosen by the scheme of an address. A provider is a public class
- * with a public constructor without parameters.
+ * The common supertype of {@link SinkProvider} and {@link TransportProvider}. Providers are found
+ * by {@link java.util.ServiceLoader}, and chosen by the scheme of an address. A provider is a
+ * public class with a public constructor without parameters.
  *
  * <p>Implementations are safe for use by many threads.
  */
@@ -19,7 +19,7 @@ public sealed interface Provider permits SinkProvider, TransportProvider {
 
   /**
    * Returns an address without its secrets, for messages and for the command that repeats a run.
-   * What it leaves out is also masked in the plug-in's exceptions. By default only scheme, host and
+   * The omitted parts are also masked in the plug-in's exceptions. By default only scheme, host and
    * port are kept: {@code chat:https://hooks.example/***}.
    *
    * @param address with its scheme

@@ -37,7 +37,8 @@ public interface ResultSink extends AutoCloseable {
 
   /**
    * Receives the reason why the leader has not started the load, such as "3 drones are busy with
-   * run X, for about 4 more minutes". It comes when it has changed, at most every few seconds.
+   * run X, for about 4 more minutes". It is called when the reason changes, at most every few
+   * seconds.
    */
   default void waiting(String runId, String reason) throws Exception {}
 

@@ -7,9 +7,9 @@ import io.orcastrike.result.RunReport;
 import java.nio.file.Path;
 
 /**
- * Where a run keeps its results, and what decides its outcome. A run has at most one store, which
- * is usually the {@code ResultFiles} of orca-report. A store that only names a folder keeps just
- * the run's intervals.
+ * Stores the results of a run, and decides its outcome. A run has at most one store, which is
+ * usually the {@code ResultFiles} of orca-report. A store that only names a folder keeps just the
+ * run's intervals.
  *
  * <p>The leader calls {@link #saveDraft} and {@link #conclude} on other threads, and interrupts
  * each after 60 seconds. A terminated run waits for them too, so they should not depend on a
@@ -20,11 +20,11 @@ public interface ResultStore {
   /**
    * Returns the folder of a run. The leader writes the intervals there, and its journal to the
    * subfolder {@code private}, which only this user can access. That subfolder is removed once the
-   * result is saved. If the disk fills up, the run goes on without its journal.
+   * result is saved. If the disk fills up, the run continues without its journal.
    */
   Path folder(String runId);
 
-  /** Saves the result so far, because the sinks have not finished within 5 seconds. */
+  /** Saves a preliminary result. Called if the sinks have not finished within 5 seconds. */
   @Experimental
   default void saveDraft(RunReport report, Deliveries soFar) {}
 

@@ -12,7 +12,7 @@ public non-sealed interface SinkProvider extends Provider {
 
   /**
    * Creates a sink. It is called before each run, and interrupted after 30 s. A failure prevents
-   * the run, so leave connecting to the sink.
+   * the run, so do not connect here: let the sink connect later.
    *
    * @param address with its scheme
    * @throws IllegalArgumentException if the address or a setting is invalid

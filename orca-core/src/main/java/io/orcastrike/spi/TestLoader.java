@@ -12,7 +12,7 @@ public interface TestLoader {
    * drone call this once per run, on a thread that may block. An interrupt ends the search. The
    * caller must close the result.
    *
-   * @param test what the loader understands: a path, coordinates, a class name
+   * @param test an address that the loader understands: a path, coordinates, a class name
    * @throws TestNotFoundException saying what was looked for, where, and what to do
    */
   TestBundle find(String test) throws TestNotFoundException;

@@ -55,13 +55,13 @@ public final class TestNotFoundException extends Exception {
     return new TestNotFoundException(ErrorMessage.of(what, where, likelyCause, remedy), cause);
   }
 
-  /** Returns the same problem, with the setting that its remedy changes. */
+  /** Returns a copy of this exception that names the setting which would fix the problem. */
   @Experimental
   public TestNotFoundException withSetting(Setting setting) {
     return new TestNotFoundException(String.valueOf(getMessage()), getCause(), setting);
   }
 
-  /** Returns the setting that the remedy changes, if there is one. */
+  /** Returns the setting that would fix the problem, if there is one. */
   @Experimental
   public Optional<Setting> setting() {
     return Optional.ofNullable(setting);

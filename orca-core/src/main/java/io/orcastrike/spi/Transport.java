@@ -28,9 +28,9 @@ public interface Transport extends AutoCloseable {
   void publish(String channel, byte[] message) throws IOException;
 
   /**
-   * Refuses a message that is too long for {@link #publish}.
+   * Rejects a message that is too long for {@link #publish}.
    *
-   * @throws IOException if it is
+   * @throws IOException if the message is too long
    */
   static void requireSendable(String channel, byte[] message) throws IOException {
     if (message.length > MAX_BYTES) {
@@ -73,7 +73,7 @@ public interface Transport extends AutoCloseable {
     /**
      * Waits for the next message and returns it. Called repeatedly by one thread.
      *
-     * @return empty when none came in time, or when this is closed
+     * @return empty if no message arrived in time, or the subscription is closed
      * @throws InterruptedException if the thread is interrupted meanwhile
      */
     Optional<byte[]> next(Duration timeout) throws InterruptedException;

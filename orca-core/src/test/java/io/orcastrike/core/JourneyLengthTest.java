@@ -12,7 +12,7 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import org.junit.jupiter.api.Test;
 
-/** What a debug run says of a journey of five minutes. */
+/** Tests a debug run of a five-minute journey. */
 class JourneyLengthTest {
   private static final ArrivalRate ARRIVALS = arrivalRate(perSecond(1)).hold(ofMinutes(1));
 
@@ -51,7 +51,7 @@ class JourneyLengthTest {
               it.pause(ofMinutes(1));
               it.step("read", () -> it.require("works", false));
             } catch (Exception e) {
-              // goes on, whatever happens
+              // continues after any error
             }
           }
         };

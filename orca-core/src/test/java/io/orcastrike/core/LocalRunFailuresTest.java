@@ -23,7 +23,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Runs whose test does not let itself be prepared, or cleaned up. */
+/** Tests runs whose setup, preparation or cleanup fails. */
 @Timeout(60)
 class LocalRunFailuresTest {
 

@@ -16,7 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What runs hand to their sinks. */
+/** Tests the calls that a run makes to its sinks. */
 @Timeout(60)
 class LocalRunSinksTest {
 

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whole runs in this process that come to their end by themselves. */
+/** Tests in-process runs that end normally. */
 @Timeout(60)
 class LocalRunTest {
   @TempDir Path folder;
@@ -351,7 +351,7 @@ class LocalRunTest {
         .asString()
         .doesNotContain("joined")
         .contains(": its plan differs", "first at: load load");
-    // The first refusal ends the run, so the other drone may not have come to it.
+    // The first refusal ends the run, so the other drone may not have prepared.
     assertThat(script.calls("cleanup")).isEqualTo(script.calls("prepare"));
   }
 

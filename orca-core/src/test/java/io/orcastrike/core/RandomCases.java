@@ -4,7 +4,7 @@ package io.orcastrike.core;
 public final class RandomCases {
   private RandomCases() {}
 
-  /** Returns {@code cases} times what the build was told by {@code tests.cases}. */
+  /** Returns {@code cases} multiplied by the system property {@code tests.cases}. */
   public static int times(int cases) {
     return cases * Integer.getInteger("tests.cases", 1);
   }

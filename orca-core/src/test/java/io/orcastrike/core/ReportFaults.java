@@ -7,7 +7,7 @@ import io.orcastrike.result.internal.wording.ReportedFaults;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Selects the told faults of a report that do not depend on how busy the build machine is. */
+/** Selects the reported faults that do not depend on how busy the build machine is. */
 public final class ReportFaults {
   private ReportFaults() {}
 

@@ -18,7 +18,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 
-/** A load test put together from what one of our tests needs; notes the calls that it gets. */
+/** A configurable load test that records the calls it receives. */
 public final class Script {
   public final Queue<String> calls = new ConcurrentLinkedQueue<>();
   private Function<Parameters, Plan> plan =

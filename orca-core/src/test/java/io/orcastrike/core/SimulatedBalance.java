@@ -17,12 +17,12 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The balance of a run that was led without drones or plan: with the load "load" at a steady rate.
+ * The iteration balance of a simulated run with one workload, "load", at a steady rate.
  *
  * <p>Immutable.
  *
- * @param planned how many iterations there were, of all drones
- * @param drones what became of them, by place in the team
+ * @param planned the planned iterations of all drones
+ * @param drones the totals of each drone, in team order
  */
 public record SimulatedBalance(long planned, List<IterationTotals> drones) {
 

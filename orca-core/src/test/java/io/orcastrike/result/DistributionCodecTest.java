@@ -250,7 +250,7 @@ class DistributionCodecTest {
     }
   }
 
-  /** Decodes, and uses what came of it, or refuses. */
+  /** Decodes the bytes and uses the result, unless they are rejected. */
   private static boolean decodeOrRefuse(byte[] bytes) {
     Distribution read;
     try {

@@ -14,7 +14,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
 /**
- * A certificate that vouches for itself, of this host.
+ * A self-signed certificate for this host.
  *
  * @param pem the file with the certificate
  */

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
-/** Who asks is told to the server, and to nobody else. */
+/** Credentials are sent to the server, and nowhere else. */
 @Timeout(120)
 @Tag("slow")
 class CredentialsTest {

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 
-/** Hands sinks runs, as the leader does. */
+/** Delivers runs to sinks, as the leader does. */
 final class Deliveries {
   private Deliveries() {}
 

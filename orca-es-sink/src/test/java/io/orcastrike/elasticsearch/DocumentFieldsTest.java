@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Whether the documents have the fields that {@link Schema} tells, and no others. */
+/** The documents have exactly the fields that {@link Schema} lists. */
 @Timeout(300)
 @Tag("machine")
 class DocumentFieldsTest {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How a server is named. */
+/** Tests the parsing of server addresses. */
 class ElasticsearchAddressTest {
 
   @Test

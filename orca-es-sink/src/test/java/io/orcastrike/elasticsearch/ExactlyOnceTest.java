@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Whatever is sent again is there once, also where the server would take it twice. */
+/** A document that is resent is stored once, even where the server would accept it twice. */
 @Timeout(120)
 class ExactlyOnceTest {
   private static final RunReport REPORT = SampleReports.failed();

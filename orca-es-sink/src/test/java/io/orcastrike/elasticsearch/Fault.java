@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.function.Predicate;
 
 /**
- * How a request is answered by a server that is not well.
+ * The response of a faulty server.
  *
- * @param status of the answer
- * @param type its content's
- * @param product whether the answer says that it is Elasticsearch's
- * @param takes whether documents are taken all the same
+ * @param status the HTTP status
+ * @param type the content type
+ * @param product whether the response identifies the server as Elasticsearch
+ * @param takes whether documents are stored despite the error
  * @param cut whether the connection breaks in the middle of the answer
  */
 public record Fault(
@@ -49,7 +49,7 @@ public record Fault(
     return new Fault(503, error.type, error.body, true, true, false);
   }
 
-  /** The documents were taken; nobody is told. */
+  /** The documents are stored, but the response is lost. */
   public static Fault lostAnswer() {
     return new Fault(200, "application/json", "{\"took\":1,\"err", true, true, true);
   }

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a sink does, and says, while a server is not well, and that nothing is lost by it. */
+/** Tests how a sink handles and reports server faults, and that it loses no data. */
 @Timeout(120)
 @Tag("slow")
 class FaultsTest {
@@ -103,7 +103,7 @@ class FaultsTest {
   void reportsFaultPresentAtStart(Fault fault, List<String> words) throws Exception {
     server.everywhere(fault);
     if (fault.status() == 403 && fault.product()) {
-      newSink().check(); // who may not look whether the server is set up can still write
+      newSink().check(); // a user who may not check the setup can still write
     } else {
       assertThatThrownBy(() -> newSink().check())
           .isInstanceOf(IOException.class)

@@ -30,8 +30,8 @@ import java.util.zip.GZIPInputStream;
 import javax.net.ssl.SSLContext;
 
 /**
- * Answers as Elasticsearch does, as far as the sink asks; badly, if told. Documents are kept by
- * data stream and id, and every creation is counted.
+ * A fake of the Elasticsearch APIs that the sink uses, with injectable faults. Documents are kept
+ * by data stream and id, and every creation is counted.
  *
  * <p>Safe for use by many threads.
  */
@@ -139,7 +139,7 @@ public final class FaultyElasticsearch implements AutoCloseable {
     isSetUp = true;
   }
 
-  /** What was created before is no longer in the way of what is created now. */
+  /** Starts a new index, in which earlier ids no longer conflict. */
   public synchronized void rollOver() {
     current.clear();
   }
@@ -163,7 +163,7 @@ public final class FaultyElasticsearch implements AutoCloseable {
     return List.copyOf(sizes);
   }
 
-  /** Returns what came as the header of that name. */
+  /** Returns the values of the Authorization headers that were received. */
   public synchronized Set<String> authorizations() {
     return Set.copyOf(authorizations);
   }

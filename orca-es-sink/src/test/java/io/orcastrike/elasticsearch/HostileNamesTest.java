@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Names that Elasticsearch could stumble over are in the documents, and not in the way. */
+/** Names that could confuse Elasticsearch are stored in the documents without errors. */
 @Timeout(300)
 @Tag("machine")
 class HostileNamesTest {

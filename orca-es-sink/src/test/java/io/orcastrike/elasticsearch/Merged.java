@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Puts histograms of documents together again, as anybody could who reads them. */
+/** Merges the histograms of documents, as any reader of the documents could. */
 final class Merged {
   private Merged() {}
 

@@ -24,11 +24,11 @@ import java.util.stream.Stream;
 import org.HdrHistogram.Recorder;
 
 /**
- * A run with three drones whose results went to Elasticsearch; one for all tests of this JVM.
+ * A run with three drones whose results went to Elasticsearch; shared by all tests of this JVM.
  *
  * <p>Immutable.
  *
- * @param histograms whether the server has the type of fields
+ * @param histograms whether the server supports the histogram field type
  * @param recorded what the leader recorded
  */
 public record RealRun(

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A run that is brought once more, or by two at once. */
+/** Tests a run that is delivered again, or by two sinks at once. */
 @Timeout(300)
 @Tag("machine")
 class RealRunAgainTest {

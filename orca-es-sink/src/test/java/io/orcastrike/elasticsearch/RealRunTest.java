@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A run with three drones, as it is in its report and as it is in Elasticsearch. */
+/** Compares the report of a run on three drones with its documents in Elasticsearch. */
 @Timeout(300)
 @Tag("machine")
 class RealRunTest {

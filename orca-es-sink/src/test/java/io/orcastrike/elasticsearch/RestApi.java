@@ -17,11 +17,11 @@ import java.util.stream.StreamSupport;
 import javax.net.ssl.SSLContext;
 
 /**
- * Asks an Elasticsearch in its own words, and not with the client that the sink has.
+ * Calls Elasticsearch's REST API directly, without the sink's client.
  *
  * <p>Safe for use by many threads.
  *
- * @param authorization the header's value; empty: none
+ * @param authorization the header's value; empty for none
  */
 public record RestApi(URI url, String authorization, HttpClient client) {
   private static final ObjectMapper JSON = new ObjectMapper();

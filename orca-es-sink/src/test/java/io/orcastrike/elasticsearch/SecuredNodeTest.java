@@ -25,7 +25,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real server with users and TLS, which is not set up at first, and dies in the end. */
+/** A real server with users and TLS, which is not set up at first, and is killed at the end. */
 @Timeout(300)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("machine")

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** What ended with one outcome in one node of a report's figures, as a document should have it. */
+/** The figures of one outcome in one node of a report, as expected in a document. */
 public record Series(
     String scenario,
     String kind,

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What set-up makes of a real server, and what the server makes of documents then. */
+/** Tests the setup of a real server, and how the server then stores documents. */
 @Timeout(300)
 @Tag("machine")
 class SetupTest {

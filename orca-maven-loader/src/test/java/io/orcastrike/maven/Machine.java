@@ -20,12 +20,12 @@ public record Machine(Path folder) {
     return machine;
   }
 
-  /** Writes the settings anew, with these elements in them. */
+  /** Rewrites the settings with these elements. */
   public Machine configure(String elements) throws IOException {
     return configure(elements, "");
   }
 
-  /** Writes the settings anew, with these elements and these mirrors in them. */
+  /** Rewrites the settings with these elements and mirrors. */
   public Machine configure(String elements, String mirrors) throws IOException {
     Files.writeString(
         settings(),

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests in a repository, fetched by a machine that has nothing yet. */
+/** Tests in a repository, fetched by a machine with an empty local repository. */
 @Tag("slow")
 class MavenLoaderContractTest extends TestLoaderContract {
   @TempDir Path folder;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a loader may load, and what it can be told. */
+/** Tests the loader's settings, and which artifacts they allow. */
 class PolicyTest {
   @TempDir Path folder;
   private RepositoryFolder repository;

@@ -25,7 +25,7 @@ public record RepositoryFolder(Path root) {
     return deploy(artifact, artifact.version());
   }
 
-  /** Deploys a jar that is there already, instead of what the artifact's sources come to. */
+  /** Deploys the given jar instead of compiling the artifact's sources. */
   public RepositoryFolder deploy(Artifact artifact, byte[] jar) throws IOException {
     return deploy(artifact, artifact.version(), jar);
   }

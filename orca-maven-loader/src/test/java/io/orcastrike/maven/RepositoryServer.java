@@ -26,7 +26,7 @@ public final class RepositoryServer implements AutoCloseable {
   /** How a request is answered. */
   public enum Mode {
     FINE,
-    /** Without saying how much there is to come. */
+    /** Responds without a Content-Length. */
     CHUNKED,
     HANGING,
     TRICKLING,
@@ -106,7 +106,7 @@ public final class RepositoryServer implements AutoCloseable {
     if (damaged) {
       content[content.length / 2] ^= 1;
     }
-    // A length of 0 stands for one that is not told.
+    // A length of 0 selects chunked encoding.
     exchange.sendResponseHeaders(200, mode == Mode.CHUNKED ? 0 : content.length);
     exchange.getResponseBody().write(content);
   }

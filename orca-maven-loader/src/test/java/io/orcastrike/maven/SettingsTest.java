@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.sonatype.plexus.components.cipher.DefaultPlexusCipher;
 import org.sonatype.plexus.components.sec.dispatcher.DefaultSecDispatcher;
 
-/** What Maven's settings say holds here, too. */
+/** The loader honors Maven's settings. */
 class SettingsTest {
   private static final String TEST = "com.acme:shop:1.2";
   private static final String SNAPSHOT = "com.acme:shop:1.3-SNAPSHOT";

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What may go wrong, and what is said of it. */
+/** Tests failures and their error messages. */
 @Timeout(60)
 @Tag("slow")
 class TroubleTest {

@@ -8,7 +8,7 @@ import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
 
-/** A person who types commands at a Redis, past the client library. */
+/** Sends raw commands to Redis, bypassing the client library. */
 final class Console implements AutoCloseable {
   private final Socket socket;
   private final BufferedReader answers;

@@ -19,8 +19,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Stands between a client and a server on loopback, and does to their connections what a bad
- * network does.
+ * A loopback proxy that injects network faults into the connections between a client and a server.
  *
  * <p>Safe for use by many threads.
  */

@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What tests of faults do: send until it comes through, as who uses a transport does. */
+/**
+ * Helpers for fault tests, which resend a message until it arrives, as a transport's callers do.
+ */
 final class Messages {
   static final String CHANNEL = "orca:{test}:run:1:beat";
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a user can and cannot do, asked of each Redis that there is. */
+/** Tests a user's permissions on each available Redis. */
 @Timeout(60)
 @ParameterizedClass
 @MethodSource("programs")

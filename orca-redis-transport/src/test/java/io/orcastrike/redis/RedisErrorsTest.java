@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What a person reads when it does not connect. */
+/** Tests the error messages for failed connections. */
 @Timeout(60)
 @Tag("slow")
 class RedisErrorsTest {

@@ -15,7 +15,7 @@ import org.testcontainers.DockerClientFactory;
 import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.ImageNameSubstitutor;
 
-/** Whether tests can have their Redis in containers here: by starting one. */
+/** Starts a Redis container to find out whether tests can use containers on this machine. */
 final class RedisImageTrial {
   private static final Logger LOG = LoggerFactory.getLogger(RedisImageTrial.class);
   private static final String SETTING = "ORCA_REDIS_IMAGE";

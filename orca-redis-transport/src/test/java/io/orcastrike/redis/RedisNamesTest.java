@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A Redis that is found by its name, asked for at a real DNS server. */
+/** Tests finding a Redis by name, through a real DNS server. */
 @Tag("machine")
 @Timeout(60)
 class RedisNamesTest {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What is asked of a Redis that is there, by one who may ask all, and by one who may not. */
+/** Probes a running Redis as a privileged user and as a restricted one. */
 @Timeout(60)
 @Tag("slow")
 class RedisProbeTest {

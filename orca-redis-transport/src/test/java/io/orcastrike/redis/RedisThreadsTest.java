@@ -9,7 +9,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A program that embeds a transport ends when it wants to, and has its threads back before. */
+/** A transport does not keep the JVM alive, and leaves no threads behind when it is closed. */
 @Timeout(60)
 class RedisThreadsTest {
   private static final Duration PATIENCE = Duration.ofSeconds(20);

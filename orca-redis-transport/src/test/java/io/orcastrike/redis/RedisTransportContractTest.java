@@ -10,7 +10,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** On each Redis that there is. */
+/** Runs the transport contract on each available Redis. */
 @ParameterizedClass
 @MethodSource("programs")
 @Tag("slow")

@@ -9,7 +9,7 @@ import java.net.InetAddress;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What a person reads when nobody tells where the service is. */
+/** Tests the error messages for failed SRV lookups. */
 @Timeout(60)
 class SrvLookupTest {
   private static final ServiceName NAME = new ServiceName("_redis._tcp.02.orca");

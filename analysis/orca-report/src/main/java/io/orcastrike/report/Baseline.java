@@ -62,7 +62,7 @@ public final class Baseline {
     return in(folder, CompareSettings.DEFAULT);
   }
 
-  /** Like {@link #in(Path)}, with another minimum for the changes that matter. */
+  /** Like {@link #in(Path)}, with a different minimum size for significant changes. */
   public static Baseline in(Path folder, CompareSettings settings) {
     return new Baseline(folder, settings, Set.of(), true, false);
   }
@@ -78,16 +78,16 @@ public final class Baseline {
   }
 
   /**
-   * Returns a baseline that compares runs without storing them, as a pull request needs. A run is
-   * not comparable if its plan is stored only with another load.
+   * Returns a baseline that compares runs without storing them, for example in a pull request
+   * build. A run is not comparable if its plan is stored only with another load.
    */
   public Baseline readOnly() {
     return new Baseline(folder, settings, ignored, false, accepts);
   }
 
   /**
-   * Returns a baseline that accepts a run which passed, even if it is worse or not comparable. The
-   * run becomes the level of each figure in which it is worse; the learned spread stays. A
+   * Returns a baseline that accepts a run which passed, even if it is worse or not comparable. For
+   * each figure that is worse, the run's value becomes the new level; the learned spread is kept. A
    * read-only baseline lets the run pass, and does not change.
    */
   public Baseline accepting() {
@@ -100,10 +100,10 @@ public final class Baseline {
   }
 
   /**
-   * Compares a run with the baseline, and stores it if it passed and is no worse or accepted. A run
-   * that is invalid or {@linkplain Fault.DroneFrozen frozen}, or whose deliveries {@linkplain
-   * Deliveries#failed failed}, is neither compared nor stored. A run does not pass if it cannot be
-   * stored, or if the stored runs of its load are all unreadable.
+   * Compares a run with the baseline, and stores it if it passed and is either no worse or
+   * accepted. A run that is invalid or {@linkplain Fault.DroneFrozen frozen}, or whose deliveries
+   * {@linkplain Deliveries#failed failed}, is neither compared nor stored. A run does not pass if
+   * it cannot be stored, or if the stored runs of its load are all unreadable.
    */
   public Conclusion check(RunReport report, Deliveries deliveries) {
     return check(report, deliveries, any -> true);

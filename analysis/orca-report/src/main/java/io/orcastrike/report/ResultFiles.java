@@ -97,7 +97,7 @@ public final class ResultFiles implements ResultStore {
     return folders.apply(runId);
   }
 
-  /** Writes the files, but stores nothing in the baseline, since a sink may yet fail. */
+  /** Writes the files, but stores nothing in the baseline, since a sink may still fail. */
   @Override
   @Experimental
   public synchronized void saveDraft(RunReport report, Deliveries soFar) {
@@ -105,7 +105,7 @@ public final class ResultFiles implements ResultStore {
     writeAll(baseline.map(it -> it.compare(report, soFar)).orElse(Conclusion.of(report, soFar)));
   }
 
-  /** Checks the baseline, and writes the files. One that fails does not prevent the others. */
+  /** Checks the baseline, and writes the files. If one cannot be written, the others still are. */
   @Override
   @Experimental
   public RunOutcome conclude(RunReport report, Deliveries deliveries) {
@@ -142,7 +142,10 @@ public final class ResultFiles implements ResultStore {
     return List.copyOf(written);
   }
 
-  /** Returns what the files show: without {@code result.json}, a run that was not completed. */
+  /**
+   * Writes the files and returns their conclusion, which is "not completed" if {@code result.json}
+   * cannot be written.
+   */
   private Conclusion writeAll(Conclusion asked) {
     RunReport report = asked.report();
     Conclusion run =
@@ -187,9 +190,10 @@ public final class ResultFiles implements ResultStore {
   }
 
   /**
-   * Writes a file, and deletes the intervals if it fits only without them. A run that still has its
-   * journal keeps them, since it can be recovered on another disk. If a sink still needs them, they
-   * give way only to {@code result.json}, from which the other files can be made.
+   * Writes a file. If the disk is too full, deletes the intervals to make room, unless the run
+   * still has its journal and can be recovered on another disk. While a sink still needs the
+   * intervals, they are deleted only for {@code result.json}, from which the other files can be
+   * generated.
    */
   private void save(Path file, String text) throws IOException {
     Path intervals = file.resolveSibling(IntervalReader.NAME);

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Judges the rule for levels. {@code -Dbaseline.seed} picks other teams and prints the figures. */
+/**
+ * Tests how a baseline sets its levels, with simulated teams. {@code -Dbaseline.seed} picks other
+ * teams and prints the figures.
+ */
 @Tag("slow")
 class BaselineYearTest {
   private static final long SEED = Long.getLong("baseline.seed", 0);

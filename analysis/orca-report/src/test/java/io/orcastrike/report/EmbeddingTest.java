@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The calls that an application makes. */
+/** Tests the API as an embedding application calls it. */
 @Timeout(60)
 @Tag("slow")
 class EmbeddingTest {

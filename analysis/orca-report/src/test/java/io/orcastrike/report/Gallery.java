@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The whole screens with which runs, searches and comparisons end, in {@code
- * src/test/resources/gallery}, so that a change of wording shows in a review. {@code
- * -Dgolden=write} writes them anew.
+ * The final screens of runs, searches and comparisons, stored in {@code src/test/resources/gallery}
+ * so that a change of wording shows in a review. {@code -Dgolden=write} regenerates them.
  */
 public final class Gallery {
   private Gallery() {}

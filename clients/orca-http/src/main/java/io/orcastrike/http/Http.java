@@ -70,10 +70,10 @@ public final class Http implements AutoCloseable {
    * resumed while it has {@linkplain EventStream#reconnects reconnects} left, unless it has {@link
    * HttpCall#lateHeaders}.
    *
-   * @param name tells the user's streams apart
-   * @param opener opens the stream: on first use, and again after it has ended for good
+   * @param name identifies the stream among those of the user
+   * @param opener opens the stream: on first use, and again after it has ended permanently
    * @throws IOException if the stream was lost unnoticed; the next call opens a new one
-   * @throws Exception what the opener threw
+   * @throws Exception if the opener throws it
    */
   public EventStream keep(Iteration iteration, String name, Callable<EventStream> opener)
       throws Exception {
@@ -114,16 +114,16 @@ public final class Http implements AutoCloseable {
    *     Grant.of(user.step("log in").form("assertion", newAssertion()).post("/token")));
    * }</pre>
    *
-   * @param name tells the client's tokens apart; the first 1,000 are kept
+   * @param name identifies the token among those of the client; the first 1,000 are kept
    */
   public AccessToken token(String name, Login login) {
     return logins.shared(name, login);
   }
 
   /**
-   * Returns such a token for the iteration's user, who keeps it across iterations. Call this in
-   * each iteration that needs the token. The login may then use that iteration, for example for a
-   * feeder's row.
+   * Like {@link #token(String, Login)}, but the token belongs to the iteration's user, who keeps it
+   * across iterations. Call this in each iteration that needs the token. The login may then use
+   * that iteration, for example for a feeder's row.
    */
   public AccessToken token(Iteration iteration, String name, Login login) {
     return logins.ofUser(iteration, name, login);

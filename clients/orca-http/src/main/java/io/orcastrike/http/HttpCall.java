@@ -75,7 +75,7 @@ public final class HttpCall {
   private boolean redirectsBody;
   private boolean continues;
 
-  /** Null leaves it to the client. */
+  /** Null to use the client's setting. */
   private @Nullable Boolean resources;
 
   HttpCall(Session session, CallDefaults defaults, @Nullable String step) {
@@ -92,7 +92,7 @@ public final class HttpCall {
   }
 
   /**
-   * Adds a header field; it takes the place of the user's or the client's. A name that the call
+   * Adds a header field, overriding any user or client header of that name. A name that the call
    * already has is sent twice, but a later {@code Content-Type} or {@code Connection} replaces the
    * earlier one. A {@code Cookie} header is merged with the user's cookies, and wins where names
    * are equal. With {@code Connection: close} the connection is not used again.
@@ -116,8 +116,8 @@ public final class HttpCall {
   }
 
   /**
-   * Sets a header to a text and then a self-renewing token, as in {@code header("Authorization",
-   * "Token ", token)}; otherwise as {@link #bearer(AccessToken)}.
+   * Sets a header to a prefix followed by a self-renewing token, as in {@code
+   * header("Authorization", "Token ", token)}; otherwise as {@link #bearer(AccessToken)}.
    */
   @Experimental
   public HttpCall header(String name, String prefix, AccessToken token) {
@@ -172,7 +172,7 @@ public final class HttpCall {
     return this;
   }
 
-  /** Sends a form: names, each followed by its value. */
+  /** Sends a form, given as alternating names and values. */
   public HttpCall form(Object... namesAndValues) {
     return body(FormEncoding.of(namesAndValues), FormEncoding.TYPE);
   }
@@ -198,7 +198,7 @@ public final class HttpCall {
 
   /**
    * Adds a bearer token header, which is not forwarded to other origins. The call's errors and logs
-   * mask the token, from six characters on.
+   * mask the token if it has at least six characters.
    */
   public HttpCall bearer(String token) {
     return header("Authorization", "Bearer " + token);
@@ -249,7 +249,7 @@ public final class HttpCall {
    * Dates and times are written as ISO 8601 text, secrets as their values, and Jackson's
    * annotations apply. Text is sent as it is, as by {@link #json(String)}.
    *
-   * @throws IllegalArgumentException if a part of it cannot be written, naming its place
+   * @throws IllegalArgumentException if a part of it cannot be written; the message names the part
    */
   public HttpCall json(Object value) {
     return value instanceof CharSequence text
@@ -300,8 +300,8 @@ public final class HttpCall {
   }
 
   /**
-   * Accepts these statuses, which would otherwise fail the step: of 400 or above, or of a redirect
-   * that may not be followed.
+   * Accepts these statuses, which would otherwise fail the step: a status of 400 or above, or that
+   * of a redirect which may not be followed.
    *
    * <p>Other statuses below 400 still pass. To demand a status, {@link #require} it.
    *
@@ -320,7 +320,7 @@ public final class HttpCall {
   /** Adds checks that run on the response whatever its status, outside the step's time. */
   public HttpCall check(HttpCheck... more) {
     if (!session.isMeasured()) {
-      return require(more); // nothing would count a failure
+      return require(more); // unmeasured calls do not count failed checks
     }
     for (HttpCheck each : more) {
       checks = plus(checks, each);
@@ -350,8 +350,8 @@ public final class HttpCall {
   }
 
   /**
-   * Lets the iteration go on if this call fails, as {@link HttpBuilder#continueOnFailure} does for
-   * all calls, and with the same exceptions.
+   * Lets the iteration continue if this call fails, as {@link HttpBuilder#continueOnFailure} does
+   * for all calls, and with the same exceptions.
    */
   @Experimental
   public HttpCall continueOnFailure() {
@@ -372,8 +372,8 @@ public final class HttpCall {
   /**
    * Also loads the page's styles, scripts and images within the step, if they are on the client's
    * target and not {@linkplain HttpBuilder#excludeResources excluded}. Each user caches and
-   * revalidates them as a browser does. If any fails to load, the step still succeeds, but the
-   * check {@code resources loaded} fails, and an error of the phase {@code resources} names it.
+   * revalidates them as a browser does. If a resource fails to load, the step still succeeds, but
+   * the check {@code resources loaded} fails, and an error of the phase {@code resources} names it.
    * Like any check, it fails the run by default if it fails over 30% of the time. An {@linkplain
    * Http#unmeasured unmeasured} call throws that error.
    */
@@ -388,7 +388,7 @@ public final class HttpCall {
     return this;
   }
 
-  /** Reads the body and does not keep it. */
+  /** Reads the body and discards it. */
   public HttpCall discardBody() {
     discards = true;
     return this;
@@ -548,7 +548,7 @@ public final class HttpCall {
     return new Response(outcome.reply(), defaults.json(), outcome.failure());
   }
 
-  /** Freezes what the test has set, with the client's defaults, into a call to be sent now. */
+  /** Builds an immutable call from these settings and the client's defaults. */
   private Call build(Route route, String target, boolean isEventStream) {
     built.sent();
     Request request =
@@ -597,7 +597,9 @@ public final class HttpCall {
         : field;
   }
 
-  /** Returns the tokens that the call was given, and those that it has as text. */
+  /**
+   * Returns the tokens set on this call, and any recent tokens whose text occurs in the request.
+   */
   private List<TokenUse> tokensOf(Request request) {
     List<TokenUse> all = List.copyOf(tokens);
     for (RecentToken token : session.recentTokens()) {

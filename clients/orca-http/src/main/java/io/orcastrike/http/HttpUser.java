@@ -17,7 +17,8 @@ import java.util.NoSuchElementException;
  * and path template, such as {@code GET /items/{item}}, so all items share one step. The user keeps
  * its cookies, headers and own connections from iteration to iteration.
  *
- * <p>Safe for use by many threads that the iteration starts, as a browser loads what a page needs.
+ * <p>Safe for use by many threads that the iteration starts, for example to load a page's resources
+ * in parallel.
  */
 public final class HttpUser {
   private final Session session;
@@ -147,7 +148,7 @@ public final class HttpUser {
 
   /**
    * Closes the user's connections, so that its next call opens a new one. Calls, streams and
-   * sockets that are in progress go on.
+   * sockets that are in progress are not affected.
    *
    * @throws UsageException if the client's connections are shared
    */

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An HTTP response; the final one if the call was redirected.
  *
- * <p>With {@link HttpBuilder#continueOnFailure}, it may stand for a call that got no whole
+ * <p>With {@link HttpBuilder#continueOnFailure}, it may represent a call that received no complete
  * response. Its status is then 0, and reading its headers or its body throws {@link
  * IllegalStateException}.
  *
@@ -51,14 +51,14 @@ public final class Response extends JsonText implements ResponseDetails {
     return failure != null;
   }
 
-  /** Returns what a call that has {@link #failed} would otherwise have thrown. */
+  /** Returns the exception that a {@linkplain #failed failed} call would otherwise have thrown. */
   public Optional<Exception> failure() {
     return Optional.ofNullable(failure);
   }
 
   private Reply received() {
     if (reply.head() == null) {
-      // Without a cause, which would hide this as an error that has been counted already.
+      // No cause is set: with one, this would pass for an error that is already counted.
       throw new IllegalStateException(this + "; check failed() before reading the response");
     }
     return reply;
@@ -80,7 +80,7 @@ public final class Response extends JsonText implements ResponseDetails {
     return received().headers(name);
   }
 
-  /** Returns where it came from, after redirects. */
+  /** Returns the URI of this response, after redirects. */
   public URI uri() {
     return reply.hop().address().uri();
   }
@@ -98,13 +98,13 @@ public final class Response extends JsonText implements ResponseDetails {
     return reply.hop().address().resolve(location).url();
   }
 
-  /** Returns where the call was redirected to, or would be next; empty if it was not redirected. */
+  /** Returns the target of the last redirect, followed or not; empty if there was no redirect. */
   Optional<RequestAddress> redirect() {
     return received().redirect();
   }
 
   /**
-   * Returns the body, decoded; not copied.
+   * Returns the decoded body. The array is not copied.
    *
    * @throws IllegalStateException if the call streamed or discarded the body, or got no response
    */
@@ -132,7 +132,7 @@ public final class Response extends JsonText implements ResponseDetails {
   /**
    * Returns the first match of a regular expression in the body, or its first group if it has one.
    *
-   * @throws NoSuchElementException if it finds nothing
+   * @throws NoSuchElementException if there is no match
    */
   public String match(String expression) {
     Matcher found = pattern(expression).matcher(text());
@@ -175,7 +175,7 @@ public final class Response extends JsonText implements ResponseDetails {
    * Returns a query or fragment parameter, such as a login's authorization code. Reads the redirect
    * URL if there is one, otherwise the response's own URL.
    *
-   * @throws NoSuchElementException if the address has none of that name
+   * @throws NoSuchElementException if the URL has no such parameter
    */
   public String parameter(String name) {
     String address = header("Location").orElseGet(() -> uri() + reply.hop().fragment());
@@ -190,7 +190,7 @@ public final class Response extends JsonText implements ResponseDetails {
             .formatted(HeaderField.quoted(name), RequestAddress.shown(address)));
   }
 
-  /** Returns what converts objects to JSON and back in the client that made the call. */
+  /** Returns the JSON codec of the client that made the call. */
   public JsonCodec jsonCodec() {
     return codec;
   }
@@ -201,7 +201,7 @@ public final class Response extends JsonText implements ResponseDetails {
   }
 
   /**
-   * Returns the status line and the start of the body, for error messages. Of an HTML page it
+   * Returns the status line and the start of the body, for error messages. For an HTML page, it
    * returns the title and the text.
    */
   @Override

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What is known of a call that went wrong. */
+/** Tests the information that a failed call provides. */
 @Timeout(30)
 class FailedCallTest {
   private static final String OK = Protocol.statusLine(200, "OK");

@@ -10,7 +10,7 @@ import io.orcastrike.http.internal.html.HtmlDocument;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a test does with a form. {@link ChromiumFormsTest} covers what pages can do. */
+/** Tests the API for forms. {@link ChromiumFormsTest} covers what pages can do. */
 class FormTest {
   private static final String BUTTONS =
       """

@@ -14,7 +14,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A proxy of the tests, with each connection to one place. It notes every head that came. */
+/**
+ * A forward proxy for tests. Each connection goes to one destination, and every request head is
+ * recorded.
+ */
 final class ForwardProxy implements AutoCloseable {
   private final ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a target sends cannot make a client grow without a limit. */
+/** A hostile target cannot make the client use unlimited memory. */
 @Timeout(60)
 class HostileTargetTest {
   private final Target target = new Target();

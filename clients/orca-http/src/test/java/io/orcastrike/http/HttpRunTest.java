@@ -52,7 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the result of a run says about HTTP calls, compared with what the server saw. */
+/** Compares the HTTP figures in a run's result with what the server saw. */
 @Timeout(120)
 class HttpRunTest {
   @TempDir Path requestLog;

@@ -37,9 +37,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Against servers as they are in use; Node.js, HAProxy and nginx must be installed: run with {@code
- * -Pmachine}. Each has a long text, compressed, below /long, a redirect below /moved, and sends
- * back what is sent to it.
+ * Tests against real servers; Node.js, HAProxy and nginx must be installed: run with {@code
+ * -Pmachine}. Each serves a long compressed text at /long and a redirect at /moved, and echoes
+ * request bodies.
  */
 @Tag("machine")
 @Timeout(60)

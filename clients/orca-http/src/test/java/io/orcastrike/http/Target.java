@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLContext;
 
-/** A server on loopback that remembers what it was asked. */
+/** A loopback server that records its requests. */
 final class Target implements AutoCloseable {
   private final Map<String, HttpHandler> handlers = new ConcurrentSkipListMap<>(reverseOrder());
   private final TestServer server;

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A token in any header or in the query: how it is renewed, and where it does not get to. */
+/** Tests tokens in any header or in the query: how they are renewed, and that they do not leak. */
 @Timeout(30)
 class TokenPlacesTest {
   private static final String SECRET = "hush";

@@ -28,7 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Against nginx, which must be installed, and whose log is the judge: run with {@code -Pmachine}.
+ * Against nginx, which must be installed, and whose log gives the expected values: run with {@code
+ * -Pmachine}.
  */
 @Tag("machine")
 @Timeout(120)

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a run sees of HTTP/2. */
+/** Tests HTTP/2 in whole runs. */
 @Timeout(120)
 public class Http2RunsTest {
   /** Tests can reach this, since the package is shared with them. */

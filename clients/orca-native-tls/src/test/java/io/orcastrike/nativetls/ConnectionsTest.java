@@ -257,7 +257,9 @@ class ConnectionsTest extends BothProviders {
     }
   }
 
-  /** The server goes on only when all wait, so a user that pins its carrier stops the test. */
+  /**
+   * The server responds only when all users wait, so a user that pins its carrier stops the test.
+   */
   @Test
   @Tag("machine")
   void manyUsersWaitForSlowServerAtOnce() throws Exception {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs on two drones against real brokers, each of which says goodbye in its own way. */
+/** Runs on two drones against real brokers, each of which closes sessions differently. */
 @Tag("machine")
 @Timeout(300)
 class BrokersTest {

@@ -19,7 +19,7 @@ import io.orcastrike.http.websocket.WebSocket;
 import io.orcastrike.http.websocket.WebSockets;
 import java.time.Duration;
 
-/** The client of one protocol: all that a test cannot say through {@link Conversation}. */
+/** The client of one protocol, for the operations that {@link Conversation} lacks. */
 final class Caller {
   static final int MAX_MESSAGE_BYTES = 10_000;
   static final int MAX_BUFFERED = 10;

@@ -42,7 +42,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  *   <li>The outcome of the only iteration that does not succeed, if there is one. With {@code end
  *       fails}, no action throws, and the iteration fails when it ends.
  *   <li>The connections that the report counts as opened, ended and lost.
- *   <li>The server's {@link Peer#record} of each. On a stream, going is the only goodbye.
+ *   <li>The server's {@link Peer#record} of each. A stream has no close message, so the client just
+ *       disconnects.
  * </ol>
  */
 @Timeout(120)

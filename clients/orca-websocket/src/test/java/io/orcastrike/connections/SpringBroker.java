@@ -18,8 +18,8 @@ import org.springframework.web.socket.config.annotation.StompEndpointRegistry;
 import org.springframework.web.socket.config.annotation.WebSocketMessageBrokerConfigurer;
 
 /**
- * Spring's simple broker on the given port. It prints its totals for each byte of input, and ends
- * with that.
+ * Spring's simple broker on the given port. It prints its totals for each byte of input, and exits
+ * when the input ends.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableWebSocketMessageBroker

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the endings mean for a run, on two drones. */
+/** Tests how each way of ending a connection affects the verdict of a run on two drones. */
 @Timeout(120)
 class VerdictsTest {
   private static final List<Protocol> STREAMS =

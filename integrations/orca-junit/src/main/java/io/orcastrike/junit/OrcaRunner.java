@@ -74,17 +74,20 @@ public final class OrcaRunner {
     this.context = context;
   }
 
-  /** Tells whether runs are short and small, so that their figures mean nothing. */
+  /**
+   * Tells whether this is smoke mode, in which runs are too short and small for meaningful figures.
+   */
   public boolean isSmoke() {
     return settings.smoke();
   }
 
   /**
-   * Runs a load test to its end, and prints a summary. It must pass; a smoke run only has to work.
-   * External parameters override those given here, and so do scale and duration of a smoke run.
-   * Secrets that the builder has no source for come from the environment. If {@code orca.baseline}
-   * is set, the run must also pass that baseline. If the builder has {@link ResultFiles} of its
-   * own, they take the place of those in {@code orca.out}. The builder is not changed.
+   * Runs a load test to its end, and prints a summary. The run must pass; in a smoke run,
+   * thresholds are not checked. External parameters override those given here, and so do scale and
+   * duration of a smoke run. Secrets that the builder has no source for come from the environment.
+   * If {@code orca.baseline} is set, the run must also pass that baseline. If the builder has
+   * {@link ResultFiles} of its own, they take the place of those in {@code orca.out}. The builder
+   * is not changed.
    *
    * @throws AssertionError if the run does not pass, its deliveries {@linkplain Deliveries#failed
    *     failed}, or there is no such test
@@ -135,7 +138,7 @@ public final class OrcaRunner {
       addToJob(() -> "⚠️ " + warning + "\n");
     }
     if (isSmoke() && onlyHasToWork(conclusion.runOutcome(), expected)) {
-      // Its report is of use only when the test fails, and the error then links to it.
+      // The report matters only if the test fails, and the error then links to it.
       OrcaAssertions.assertThat(report).works(settings.failures());
       print(smokeSummary(report, deliveries));
       return report;
@@ -154,7 +157,7 @@ public final class OrcaRunner {
         "OrcaRunner supports only ResultFiles as a store; use LoadTestRunner for others");
   }
 
-  /** Returns the answer of a run that ended as expected, and otherwise throws it. */
+  /** Returns the run's answer, or throws an AssertionError with it if the verdict is unexpected. */
   static String expect(Verdict expected, Conclusion conclusion) {
     String answer = LoadTestRunner.answer(conclusion);
     if (expected == Verdict.PASSED ? !conclusion.passed() : conclusion.runOutcome() != expected) {
@@ -278,7 +281,7 @@ public final class OrcaRunner {
     print("warning: " + warning);
   }
 
-  /** Returns an error that also says where the reports are. */
+  /** Returns an error that also gives the location of the reports. */
   AssertionError withPlaces(AssertionError error) {
     StringBuilder message =
         new StringBuilder(ForeignText.inert(String.valueOf(error.getMessage())));

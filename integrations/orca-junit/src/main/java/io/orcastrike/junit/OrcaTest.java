@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>{@code -Dorca.smoke=true} turns every test into a short, small smoke run, which checks only
  * that the load test works. It fails when iterations do, or when the load does not begin or end as
- * it should. It does not check figures, which a tenth of the load cannot show: the plan's
+ * it should. It does not check figures, which mean little at a tenth of the load: the plan's
  * thresholds appear in the report but do not fail the test, and the method is not called.
  *
  * <p>If another extension takes over the method, as {@code @QuarkusTest} does, no load runs and the
@@ -71,7 +71,8 @@ public @interface OrcaTest {
   String[] jvm() default {};
 
   /**
-   * Returns the packages of the application's own code in those JVMs, to tell it from libraries.
+   * Returns the packages of the application's own code in those JVMs, to distinguish it from
+   * libraries.
    */
   @Experimental
   String[] jvmPackages() default {};

@@ -45,11 +45,11 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Tests as people write them: run by other tests, never by the build itself. */
+/** Example tests that other tests run. The build never runs them directly. */
 final class Examples {
   private Examples() {}
 
-  /** Works, and keeps its threshold, unless it is told otherwise. */
+  /** A load test that passes, unless its parameters make it fail. */
   static final class Shop implements LoadTest {
     @Override
     public Plan plan(Parameters parameters) {
@@ -321,7 +321,7 @@ final class Examples {
     }
   }
 
-  /** Takes as long as it is told to, and has an arrival rate if asked for one. */
+  /** A load test with a configurable duration and an optional arrival rate. */
   static final class Slow implements LoadTest {
     @Override
     public Plan plan(Parameters parameters) {

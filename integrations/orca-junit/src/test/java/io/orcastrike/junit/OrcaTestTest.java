@@ -30,7 +30,7 @@ import org.junit.platform.testkit.engine.EngineExecutionResults;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Event;
 
-/** The examples, run as JUnit runs the tests of others. */
+/** Runs the {@link Examples} through JUnit, as a user's tests would run. */
 @Timeout(60)
 @ExtendWith(OutputOnFailure.class)
 class OrcaTestTest {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What becomes of runs when something happens to their drones. */
+/** Tests runs whose drones are stopped, killed or disconnected. */
 @Timeout(60)
 @Tag("machine")
 class TestSwarmTest {

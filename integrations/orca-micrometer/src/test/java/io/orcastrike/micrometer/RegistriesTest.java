@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The registries that the documentation names take the meters as they are. */
+/** The registries that the documentation names accept the meters unchanged. */
 class RegistriesTest {
   private static final Pattern SAMPLE =
       Pattern.compile(

@@ -3,7 +3,7 @@ package io.orcastrike.testkit;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.spi.Transport;
 
-/** The transport is the bus, so both sides of a test have the same. */
+/** Both sides of a test share one instance, since the transport itself is the bus. */
 class InProcessTransportTest extends TransportContract {
   private final InProcessTransport bus = new InProcessTransport();
 

@@ -1,4 +1,4 @@
-/** What Orca's modules share, and tests do not use. It may change in any release. */
+/** Code shared by Orca's modules, not for use in load tests. It may change in any release. */
 @NullMarked
 package io.orcastrike.api.internal;
 

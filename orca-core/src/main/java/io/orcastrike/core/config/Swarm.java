@@ -135,8 +135,8 @@ public final class Swarm {
 
   /**
    * Returns a copy that is known to have this many drones, as when they were started for one run. A
-   * run then ends as soon as too many have refused for a quorum. By default it waits for other
-   * drones.
+   * run then ends as soon as so many have refused that a quorum is impossible. By default it waits
+   * for other drones.
    *
    * @throws IllegalArgumentException if the number is not positive
    */

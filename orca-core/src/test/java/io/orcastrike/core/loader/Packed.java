@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** Tests that are packed to be handed out. */
+/** Load tests packaged for distribution to drones. */
 final class Packed {
   static final List<String> DEPENDENCIES = List.of("lib:one:1", "lib:two:1");
 

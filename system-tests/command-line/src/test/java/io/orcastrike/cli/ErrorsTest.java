@@ -19,7 +19,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a user learns of a target that refuses everything, each time for another reason. */
+/**
+ * Tests the errors shown for a target that rejects every request, each time for a different reason.
+ */
 class ErrorsTest {
   private static final int[] STATUSES = {401, 429, 500, 503};
   private static final String TEST =

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What docs/operating/limits.md says, done by processes. */
+/** Runs the examples of docs/operating/limits.md in real processes. */
 @Timeout(120)
 @Tag("machine")
 class HowToLimitsTest {

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What tests do to an application that leads them. Each application is a new JVM. */
+/**
+ * Tests the effects of load tests on a long-lived application that leads them. Each application is
+ * a new JVM.
+ */
 @Tag("machine")
 @Timeout(180)
 class LongLivedHostTest {

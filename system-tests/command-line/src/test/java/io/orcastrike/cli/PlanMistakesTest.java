@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What goes wrong in a run by its plan alone is told by {@code orca check}, in the same words. */
+/** {@code orca check} reports the mistakes of a plan in the same words as a run does. */
 @ExtendWith(OutputOnFailure.class)
 @Tag("slow")
 class PlanMistakesTest {

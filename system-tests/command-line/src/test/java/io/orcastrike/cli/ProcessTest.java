@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What only a process of its own can show. */
+/** Tests behaviour that can be observed only in a separate process. */
 @Tag("machine")
 @Timeout(60)
 class ProcessTest {

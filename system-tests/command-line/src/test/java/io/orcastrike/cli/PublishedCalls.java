@@ -14,8 +14,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * The test of {@link SwarmTarget} in a Maven repository that asks for a password. Of each call it
- * gets a word from a library of a library.
+ * The test of {@link SwarmTarget} in a password-protected Maven repository. Each of its calls uses
+ * a word from a transitive dependency.
  *
  * <p>Used by one thread at a time.
  */

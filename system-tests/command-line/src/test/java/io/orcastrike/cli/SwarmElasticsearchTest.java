@@ -24,7 +24,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs of processes that bring their results to a real Elasticsearch which is not always there. */
+/** Tests swarm runs that deliver their results to a real Elasticsearch, which is sometimes down. */
 @Timeout(180)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("long")
@@ -38,7 +38,9 @@ class SwarmElasticsearchTest {
   private static SwarmProcess away;
   private static ElasticsearchNode node;
 
-  /** The run without a server waits for it for a minute at its end: while the other goes on. */
+  /**
+   * The run without a server waits a minute at its end, so it starts early and runs in parallel.
+   */
   @BeforeAll
   static void begin(@TempDir Path folder) throws Exception {
     swarm = new SwarmProcesses(folder, 0.3);

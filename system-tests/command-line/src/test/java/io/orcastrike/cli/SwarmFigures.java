@@ -10,11 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a drone's process holds.
+ * The resources that a drone's process holds.
  *
  * @param liveBytes on its heap, after a collection
- * @param loadedTests classes of the test with instances that are there
- * @param connections of all clients of the swarm's Redis, and the one that asks
+ * @param loadedTests the test's classes that have live instances
+ * @param connections of all clients of the swarm's Redis, including the one for this query
  */
 record SwarmFigures(long liveBytes, long threads, long loadedTests, long connections) {
   private static final Pattern LIVE = Pattern.compile("(?m)^Total\\s+\\d+\\s+(\\d+)");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Drones that are lost in the middle of a run: killed, asleep or cut off. */
+/** Drones that are lost in the middle of a run: killed, suspended or disconnected. */
 @Timeout(120)
 @Tag("machine")
 class SwarmLossTest {

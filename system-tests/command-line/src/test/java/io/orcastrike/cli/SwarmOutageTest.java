@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What comes back within the lease: the Redis, the leader, a drone, the way between them. */
+/** Tests outages that end within the lease: of Redis, the leader, a drone or the network. */
 @Timeout(120)
 @Tag("machine")
 class SwarmOutageTest {

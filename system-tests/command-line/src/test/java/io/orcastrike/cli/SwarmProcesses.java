@@ -34,7 +34,7 @@ final class SwarmProcesses implements AutoCloseable {
   private List<String> test = List.of(SwarmTarget.JAR);
   private SwarmTarget target;
 
-  /** How a drone is started, and started anew. */
+  /** The settings for starting and restarting a drone. */
   private record Settings(
       String name, int port, Map<String, String> environment, List<String> flags) {}
 
@@ -102,7 +102,7 @@ final class SwarmProcesses implements AutoCloseable {
    *
    * @param key to find it by
    * @param name which it may share with others
-   * @param port of the Redis, or of what stands before it
+   * @param port of the Redis, or of a proxy in front of it
    */
   void add(String key, String name, int port) {
     settings.put(key, new Settings(name, port, Map.of(), List.of("--allow", SwarmTarget.JAR)));
@@ -118,7 +118,7 @@ final class SwarmProcesses implements AutoCloseable {
     test = List.of(testAndFlags);
   }
 
-  /** Returns all drones, which wait for runs; those that are gone are started anew. */
+  /** Returns all drones, which wait for runs; those that are gone are restarted. */
   List<SwarmProcess> drones() throws Exception {
     for (String key : settings.keySet()) {
       SwarmProcess there = drones.get(key);

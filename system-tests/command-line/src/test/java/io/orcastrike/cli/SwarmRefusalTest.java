@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs of a swarm of processes that do not begin, and say why. */
+/** Tests swarm runs that do not start, and the reasons that they report. */
 @Timeout(120)
 @Tag("machine")
 class SwarmRefusalTest {

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a run came to: the exit code of its leader and the one document that it printed. */
+/** The result of a run: its leader's exit code, and the JSON document that the leader printed. */
 public record SwarmResult(int exitCode, JsonNode json) {
 
   static SwarmResult of(SwarmProcess leader) throws Exception {
@@ -49,7 +49,9 @@ public record SwarmResult(int exitCode, JsonNode json) {
     return totals().path("dropped").path(cause).asLong();
   }
 
-  /** Returns what a drone did; its place in the team stands in the numbers of its iterations. */
+  /**
+   * Returns a drone's result. Its place in the team is derived from the numbers of its iterations.
+   */
   JsonNode drone(SwarmProcess drone, SwarmTarget target) {
     List<SwarmTarget.Arrival> arrivals = target.arrivals(drone);
     assertThat(arrivals).as("arrivals of a drone").isNotEmpty();

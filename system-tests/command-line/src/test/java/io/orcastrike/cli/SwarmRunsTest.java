@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs of a swarm of processes whose drones all live; not always their leader and their Redis. */
+/** Tests swarm runs in which all drones survive, although the leader or Redis may not. */
 @Tag("machine")
 @Timeout(120)
 class SwarmRunsTest {

@@ -16,7 +16,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
 /**
- * The target of a swarm's load, which knows of each request the iteration and the drone.
+ * The target of a swarm's load. It records the iteration and the drone of each request.
  *
  * <p>Used by one thread at a time.
  */

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What real processes count is what their target saw. */
+/** The totals of real processes match the requests that their target received. */
 @Tag("machine")
 @Timeout(120)
 class SwarmTotalsTest {

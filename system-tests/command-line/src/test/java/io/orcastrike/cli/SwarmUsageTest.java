@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Command lines of leaders and drones that are wrong, on a Redis that is there. */
+/** Tests invalid command lines of leaders and drones, with a running Redis. */
 @Timeout(60)
 @Tag("slow")
 class SwarmUsageTest {

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What is published stands in orca-bom, and nothing else does. */
+/** orca-bom lists exactly the published artifacts. */
 class BomTest {
   private static final String UNPUBLISHED = "<id>unpublished</id>";
 

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** The Helm chart as it stands in its folder, by Helm itself. */
+/** Runs Helm on the chart in its source folder. */
 final class Chart {
   static final Path FOLDER = Checkout.file("distribution/kubernetes/chart");
   static final YAMLMapper YAML = new YAMLMapper();

@@ -84,7 +84,7 @@ class ChartTest {
     }
   }
 
-  /** {@code -Dgolden=write} writes it anew. */
+  /** {@code -Dgolden=write} regenerates it. */
   @Test
   void matchesCommandLineManifest() throws Exception {
     String made =

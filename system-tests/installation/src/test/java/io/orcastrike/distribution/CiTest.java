@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The jobs of docs/guides/ci.md: their commands are run as they stand there. */
+/** Runs the commands of the jobs in docs/guides/ci.md verbatim. */
 class CiTest {
   private static final Pattern JENKINS_STEP = Pattern.compile("(?m)^ *sh '(.*)'$");
 
@@ -129,7 +129,7 @@ class CiTest {
     return found.group(1);
   }
 
-  /** Runs the steps of a job, and returns what came of the last that ran. */
+  /** Runs the steps of a job, and returns the result of the last one that ran. */
   private Result run(Job job, Path home) throws Exception {
     Result result = new Result(0, "");
     for (String step : job.steps()) {

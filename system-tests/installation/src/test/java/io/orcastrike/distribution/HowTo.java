@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A page of docs/operating whose commands are run as they stand there, but for hosts and ports,
- * which are this machine's. A block marked {@code sh} ends by itself, one marked {@code sh service}
- * when this is closed.
+ * Runs the commands of a page in docs/operating verbatim, except that hosts and ports are replaced
+ * by local ones. A block marked {@code sh} ends by itself; one marked {@code sh service} runs until
+ * this object is closed.
  *
  * <p>Used by one thread at a time.
  */

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/** An installation of this build, with a JVM of its own, made once for all tests that ask. */
+/** An installation of this build, with a JVM of its own, created once and shared by all tests. */
 final class Installation {
   private static final Path ROOT = Checkout.root();
   private static final Path HOME = Path.of("target", "orca").toAbsolutePath();

@@ -11,7 +11,7 @@ import io.kubernetes.client.openapi.models.V1Service;
 import java.io.IOException;
 import java.util.List;
 
-/** Objects of Kubernetes, as they stand in a manifest. */
+/** The Kubernetes objects in a manifest. */
 final class KubernetesObjects {
   private KubernetesObjects() {}
 

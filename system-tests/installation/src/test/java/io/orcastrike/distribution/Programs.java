@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Runs programs to their end, for a bounded time. */
+/** Runs programs to completion, with a timeout. */
 final class Programs {
   private static final long MAX_MINUTES = 3;
 

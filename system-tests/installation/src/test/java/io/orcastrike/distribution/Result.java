@@ -1,4 +1,4 @@
 package io.orcastrike.distribution;
 
-/** What came of a program. */
+/** The exit code and output of a program. */
 record Result(int exitCode, String output) {}

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What systemd itself says of the units. */
+/** Checks the units with systemd's own tools. */
 @Tag("machine")
 class SystemdUnitsTest {
   private static final double MAX_EXPOSED = 2.5;

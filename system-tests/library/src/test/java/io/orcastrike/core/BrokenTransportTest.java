@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The reason of a run whose transport does not work. */
+/** Tests the reason that a run reports when its transport fails. */
 @Timeout(30)
 @Tag("slow")
 class BrokenTransportTest {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every code of a test runs with the test's class loader in the context of its thread. */
+/** All code of a test runs with the test's class loader as the context class loader. */
 @Timeout(60)
 @Tag("slow")
 class ContextClassLoaderTest {

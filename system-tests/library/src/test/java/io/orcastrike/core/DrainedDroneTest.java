@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Drones that are to end, but gently. */
+/** Tests draining: a drone finishes its current run, and then exits. */
 @Timeout(60)
 @Tag("slow")
 class DrainedDroneTest {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a program that embeds runs counts on. */
+/** Tests the guarantees for programs that embed Orca. */
 @Timeout(60)
 @Tag("slow")
 class EmbeddedRunTest {
@@ -53,7 +53,7 @@ class EmbeddedRunTest {
     return run;
   }
 
-  /** None of ten minutes goes on beside the next test. */
+  /** Keeps a ten-minute run from overlapping with the next test. */
   @AfterEach
   void abort() throws InterruptedException {
     for (Run run : started) {
@@ -132,7 +132,7 @@ class EmbeddedRunTest {
     Threads.assertGoneToo("orca-", folder, others);
   }
 
-  /** What two runs are to come to, whoever runs beside them: all that does not depend on time. */
+  /** The results that do not depend on timing, and so not on concurrent runs. */
   private record Outcome(
       Verdict verdict,
       long planned,
@@ -159,7 +159,7 @@ class EmbeddedRunTest {
     }
   }
 
-  /** A sum of what is random in each iteration tells runs apart, to the last of them. */
+  /** Returns a test that sums a random number from each iteration, which identifies the run. */
   private static LoadTest drawing() {
     return parameters ->
         Plan.named("drawing")

@@ -11,7 +11,7 @@ import io.orcastrike.testkit.TransportContract;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Without faults it is a transport like another. */
+/** Without faults, the wrapper satisfies the transport contract. */
 class FaultyTransportTest extends TransportContract {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs that end before their time. */
+/** Tests runs that end early. */
 @Timeout(60)
 @Tag("slow")
 class LocalRunEndingTest {

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A drone that serves hundreds of different tests keeps nothing of any. */
+/** A drone that runs hundreds of different tests retains none of them. */
 @Timeout(120)
 @Tag("machine")
 class ManyTestsTest {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** Tells how many class loaders of the tests that it has opened are still reachable. */
+/** Counts the class loaders that it has opened and that are still reachable. */
 final class WatchingLoader implements TestLoader {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
 

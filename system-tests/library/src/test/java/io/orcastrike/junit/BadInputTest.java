@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What authors do by mistake, answered well. */
+/** Tests how runs handle common mistakes of test authors. */
 @Timeout(120)
 @Tag("slow")
 class BadInputTest {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** How runs end before their time, by the target's log. */
+/** Tests runs that end early, against the target's log. */
 @Timeout(120)
 @ExtendWith(OutputOnFailure.class)
 @Tag("slow")

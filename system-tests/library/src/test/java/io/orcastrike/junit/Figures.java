@@ -1,6 +1,6 @@
 package io.orcastrike.junit;
 
-/** States what a test has measured, in the log of the build. */
+/** Prints a test's measurements to the build log. */
 final class Figures {
   private Figures() {}
 

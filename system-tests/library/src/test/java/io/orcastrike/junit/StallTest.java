@@ -23,9 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A target that answers at once, but stalls 2 s once in a 20 s run. Who arrives x s into the stall
- * waits 2 s - x; that is every tenth of the run's arrivals, evenly from 0 to 2 s. So 5% of all
- * responses are longer than 1 s, 1% than 1.8 s, and the longest is 2 s.
+ * A target that responds at once, except for one stall of 2 s in a 20 s run. A request that arrives
+ * x s into the stall waits 2 s - x, so a tenth of the requests wait between 0 and 2 s, evenly
+ * spread. Thus 5% of all responses take over 1 s, 1% take over 1.8 s, and the longest takes 2 s.
  */
 @Timeout(120)
 class StallTest {

@@ -21,9 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Whose fault it is: a run is INVALID for what the generator did, never for what the target did.
- */
+/** A run is INVALID only for faults of the generator, never for those of the target. */
 @Timeout(120)
 class TrustTest {
 

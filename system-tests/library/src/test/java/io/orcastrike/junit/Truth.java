@@ -13,7 +13,7 @@ import io.orcastrike.fixtures.StubServer;
 import java.time.Duration;
 import java.util.List;
 
-/** What tests against a {@link StubServer} have in common. */
+/** Helpers for tests against a {@link StubServer}. */
 final class Truth {
   private Truth() {}
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Numbers of a report against the log of a server whose latency is programmed. */
+/** Compares a report's figures with the log of a server whose latency is scripted. */
 @Timeout(120)
 @ExtendWith(OutputOnFailure.class)
 @Tag("slow")

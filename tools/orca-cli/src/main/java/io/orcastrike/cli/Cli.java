@@ -165,7 +165,7 @@ final class Cli {
     return true;
   }
 
-  /** Turns success into an error if printing failed. */
+  /** Returns an error code instead of success if printing failed. */
   private int printed(int exitCode) {
     if (!console.out().checkError()) {
       return exitCode;

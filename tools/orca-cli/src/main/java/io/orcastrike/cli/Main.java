@@ -27,7 +27,7 @@ public final class Main {
     }
     Console console = Console.ofThisProcess();
     PrintStream printed = console.screen().printed();
-    System.setOut(printed); // what a test prints is not the result
+    System.setOut(printed); // keeps a test's output apart from the result
     System.setErr(printed);
     int exitCode = new Cli(console).run(arguments);
     ExitDeadline.set(exitCode);

@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** All commands and their options as a page of Markdown, from what the commands themselves say. */
+/** Generates the Markdown reference of all commands and options from their definitions. */
 final class CommandReference {
   private static final String HEAD =
       """
@@ -27,7 +27,7 @@ final class CommandReference {
 
   private static final String TABLE = "| | description | environment variable |\n|---|---|---|\n";
 
-  /** How often each row stands in the tables of all commands. */
+  /** How often each row occurs in the tables of all commands. */
   private final Map<String, Integer> uses = new TreeMap<>();
 
   private CommandReference() {}
@@ -96,7 +96,7 @@ final class CommandReference {
     return text.toString();
   }
 
-  /** The rows of the table by the names of what they tell of. */
+  /** Returns the rows of a command's table, by option name. */
   private static Map<String, String> rows(CommandSpec command) {
     Map<String, String> rows = new LinkedHashMap<>();
     for (PositionalParamSpec parameter : command.positionalParameters()) {

@@ -55,7 +55,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** A run as it stands and as it ended, the same every time. */
+/** Fixed examples of a run's progress and final report. */
 public final class Examples {
   private Examples() {}
 

@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Texts as they must be, whole, in files that people look at: {@code src/test/resources/golden}.
- * With {@code -Dgolden=write} they are written anew, to be looked at as a change.
+ * Compares texts with the expected files in {@code src/test/resources/golden}. {@code
+ * -Dgolden=write} regenerates the files, so that a change can be reviewed.
  */
 final class Golden {
   private static final Path FOLDER = Path.of("src/test/resources/golden");

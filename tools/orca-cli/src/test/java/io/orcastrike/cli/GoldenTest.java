@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What people look at, as it looks. */
+/** Compares terminal output with the golden files. */
 class GoldenTest {
   private static final Map<String, TerminalCapabilities> LOOKS =
       Map.of(

@@ -16,7 +16,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The page of commands is made from the code, and says what it says now. */
+/** The command reference is up to date with the code. */
 class ReferenceTest {
   private static final Path DOCS = Checkout.file("docs");
 

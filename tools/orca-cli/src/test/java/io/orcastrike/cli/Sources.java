@@ -1,6 +1,6 @@
 package io.orcastrike.cli;
 
-/** Load tests as texts. */
+/** The source code of example load tests. */
 public final class Sources {
   private Sources() {}
 

@@ -13,7 +13,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** A console whose streams are texts, and whose clock stands still while the JVM is frozen. */
+/**
+ * A console that captures its streams as text, and whose clock stands still while the JVM is
+ * frozen.
+ */
 public final class TestConsole {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();

@@ -33,7 +33,8 @@ record DumpTexts(List<String> lines, List<List<Integer>> pieces) {
 
     /** Adds the text of a dump, and returns its pieces. */
     List<Integer> add(String text) {
-      // Monitors move and come anew, so they get numbers. All that nobody waits for share one.
+      // Monitor addresses change, so they are numbered. Monitors that no thread awaits share one
+      // number.
       Map<String, Integer> awaited = new HashMap<>();
       text.lines()
           .filter(line -> line.contains("- ") && !line.contains("- locked"))

@@ -37,10 +37,10 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * All that the diagnosis of one run was given. Times are seconds of the run, and maps are by
+ * The input of the diagnosis for one run. Times are seconds of the run, and maps are keyed by
  * source.
  *
- * @param texts of the dumps
+ * @param texts the texts of the thread dumps
  */
 record Incident(
     Analysis.Run run,

@@ -40,7 +40,7 @@ import javax.management.openmbean.CompositeData;
 import javax.management.openmbean.CompositeDataSupport;
 
 /**
- * Plays a recorded JVM to the real sampler, and a recorded database to its recorder. The series
+ * Replays a recorded JVM to the real sampler, and a recorded database to its recorder. The series
  * that they derive replace the recorded ones.
  */
 final class Replay implements Recorder {

@@ -1,4 +1,4 @@
-/** What a search found: the highest load at which a test meets its thresholds. */
+/** The result of a capacity search: the highest load at which a test meets its thresholds. */
 @NullMarked
 package io.orcastrike.report.capacity;
 

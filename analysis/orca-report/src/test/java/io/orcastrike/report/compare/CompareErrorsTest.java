@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** How often it errs, on pairs of runs whose truth is known. */
+/** Measures the comparison's error rate on pairs of runs whose true difference is known. */
 @Tag("machine")
 class CompareErrorsTest {
 

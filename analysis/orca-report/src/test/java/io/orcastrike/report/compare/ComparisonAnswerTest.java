@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What the terminal, the comment and the page all say of a comparison. */
+/** Tests the answer of a comparison, which the terminal, the comment and the page share. */
 class ComparisonAnswerTest {
   private static final String LOAD = "300 users for 10 minutes";
 

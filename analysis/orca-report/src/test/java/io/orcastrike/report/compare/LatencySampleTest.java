@@ -9,7 +9,9 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Of 60 seconds with 50 values each, a hundredth and more at times take a second. */
+/**
+ * Compares samples of 60 seconds with 50 values each, in which 1% or more of the values are slow.
+ */
 class LatencySampleTest {
   private static final int SECONDS = 60;
   private static final int VALUES = 50;

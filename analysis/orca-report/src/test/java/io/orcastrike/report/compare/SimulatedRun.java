@@ -34,9 +34,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * A run that never was: its latencies are drawn from a known distribution. They spread around 20 ms
- * as a logarithmic normal distribution does, and the whole of them goes up and down in waves that
- * each run has of its own.
+ * A simulated run whose latencies are drawn from a log-normal distribution around 20 ms. The whole
+ * distribution drifts in waves that differ from run to run.
  *
  * <p>Used by one thread at a time.
  */
@@ -80,7 +79,7 @@ public final class SimulatedRun {
     return this;
   }
 
-  /** Lets it come to a verdict. */
+  /** Sets the run's verdict. */
   public SimulatedRun verdict(Verdict its) {
     verdict = its;
     return this;
@@ -153,7 +152,7 @@ public final class SimulatedRun {
     return this;
   }
 
-  /** Lets a share of the checks "has items" fail; the iterations succeed all the same. */
+  /** Lets a share of the checks "has items" fail; the iterations still succeed. */
   public SimulatedRun failedChecks(double share) {
     failedChecks = share;
     return this;

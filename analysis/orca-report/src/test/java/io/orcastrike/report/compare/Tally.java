@@ -15,7 +15,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Collects what ended in a simulated run or in a part of it, and builds its tree. */
+/** Collects the results of a simulated run or a part of it, and builds their tree. */
 final class Tally {
   private record Part(Kind kind, String name) {}
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
-/** A sink that breaks a rule of the contract is told which. */
+/** The sink contract test names the rule that a sink breaks. */
 @Tag("slow")
 class BrokenRuleTest {
 

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What a Spring controller answers if it returns a result, with either version of Jackson. */
+/** Tests how a Spring controller serializes a result, with either version of Jackson. */
 class DefaultMappersTest {
   /** As Spring Boot 3 configures it. */
   private static final ObjectMapper JACKSON_2 =

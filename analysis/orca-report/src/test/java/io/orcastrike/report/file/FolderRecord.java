@@ -12,7 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A sink as others write them: a file for each interval, named by what it is. */
+/**
+ * An example of a third-party sink. It writes one file per interval, named by the interval's
+ * identity.
+ */
 class FolderRecord implements IntervalSink {
   private final Path folder;
   private volatile long arrived;

@@ -40,7 +40,7 @@ class FolderRecordContractTest extends IntervalSinkContract {
     assertThat(FolderRecord.intervals(folder.resolve("record"))).isEqualTo(expected);
   }
 
-  /** Takes what comes again for something new; not run by the build itself. */
+  /** Treats a redelivered interval as a new one. The build does not run this class directly. */
   static class Doubling extends FolderRecordContractTest {
     private final AtomicInteger next = new AtomicInteger();
 

@@ -61,7 +61,7 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Reports of any shape, with hostile texts; the same seed makes the same. */
+/** Generates random reports with hostile texts. The same seed gives the same report. */
 final class RandomReports {
   private static final List<String> PIECES =
       List.of("a", "B", "<b>", "\"", "\\", "\u0000", "\n", "\u20ac", "\ud83d\ude00", "'", "}", ".");

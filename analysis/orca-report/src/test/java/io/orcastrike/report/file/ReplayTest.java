@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A run is told again from its folder as it was told while it went on. */
+/** Replaying a run from its folder gives a sink the same events as the live run. */
 @Timeout(60)
 @Tag("slow")
 class ReplayTest {

@@ -36,7 +36,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.stream.DoubleStream;
 
-/** A report with everything in it, hostile texts too. */
+/** Builds a report with every part filled in, including hostile texts. */
 final class Reports {
   static final String HOSTILE = "<script>&\"|`\u001b[31m\u0000\ud800 \u20ac";
 

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A result can be read back as it was written, and what is none is refused with its reason. */
+/** A result survives a round trip through JSON, and invalid input is rejected with a reason. */
 @Tag("slow")
 class ResultJsonTest {
   @TempDir Path folder;

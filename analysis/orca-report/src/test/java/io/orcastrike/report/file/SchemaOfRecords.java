@@ -39,8 +39,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Makes the JSON Schema of a document from the record that is written: the names and types as the
- * mapper has them, what they mean from the record's javadoc.
+ * Generates a document's JSON Schema from its record. Names and types come from the mapper, and
+ * descriptions from the record's javadoc.
  */
 final class SchemaOfRecords {
   private static final List<String> FIGURES =

@@ -31,7 +31,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The published schemas are those of the records; {@code -Dgolden=write} writes them anew. */
+/** The published schemas are those of the records; {@code -Dgolden=write} regenerates them. */
 @Tag("slow")
 class SchemaTest {
   private static final Path DOCS = Checkout.file("docs/reference");

@@ -74,7 +74,7 @@ class HeartbeatTest {
   @Test
   void outlastsTheIterationOfKeptSocket() throws Exception {
     ClientIteration.of(client.iteration)
-        .onEnd( // the oldest action runs last, when the iteration has let go of its sockets
+        .onEnd( // the oldest action runs last, when the iteration has released its sockets
             () -> {
               int before = server.beats.size();
               until(() -> server.beats.size() > before + 20);

@@ -40,7 +40,10 @@ public final class Drone implements Runnable, AutoCloseable {
   private static final int MAX_ROLL_CALLS_PER_TICK = 8;
   private static final long MAX_HANDOVER_NANOS = 5_000_000_000L;
 
-  /** The end of the handover is kept for the last results, even if the cleanup still runs. */
+  /**
+   * The final part of the handover, reserved for sending the last results even if cleanup still
+   * runs.
+   */
   private static final long DELIVERY_NANOS = 2_000_000_000L;
 
   private final DroneSettings settings;
@@ -68,7 +71,7 @@ public final class Drone implements Runnable, AutoCloseable {
 
   private long endsBy;
 
-  // Reasons to end. Any thread may set one, and none is ever cleared.
+  // Reasons to exit. Any thread may set one, and none is ever cleared.
   private volatile boolean draining;
   private volatile boolean closed;
   private volatile boolean unfit;
@@ -81,7 +84,7 @@ public final class Drone implements Runnable, AutoCloseable {
   /**
    * Creates a drone and subscribes to roll calls and invitations.
    *
-   * @param secret of its identity
+   * @param secret the secret from which the drone's identity is derived
    * @throws IOException if the transport cannot be subscribed to
    */
   public Drone(DroneSettings settings, String secret) throws IOException {
@@ -107,7 +110,7 @@ public final class Drone implements Runnable, AutoCloseable {
         inbox.next(TICK).ifPresent(bytes -> receive(bytes, false));
         answerRollCalls();
         tick();
-        busy = preparing != null || prepared != null; // a reservation may come to nothing
+        busy = preparing != null || prepared != null; // a mere reservation does not count
       }
       isExpectedBack = needsNewJvm() && machine.mayBeInvitedBack();
       if (abortReason == null) {
@@ -118,7 +121,7 @@ public final class Drone implements Runnable, AutoCloseable {
     } catch (RuntimeException | Error e) {
       unfit = true;
       boolean isInRun = preparing != null || prepared != null;
-      if (isInRun && !(e instanceof OutOfMemoryError)) { // the process's owner reports that
+      if (isInRun && !(e instanceof OutOfMemoryError)) { // the process's owner reports OOM
         reportInternalError(e);
       }
       throw e;
@@ -172,7 +175,7 @@ public final class Drone implements Runnable, AutoCloseable {
     return !machine.isBusy() || settings.clock().nanos() >= endsBy;
   }
 
-  /** Tells whether the drone ends after its present run. Leaders expect it to come back. */
+  /** Tells whether the drone exits after its current run. Leaders expect it to restart. */
   private boolean needsNewJvm() {
     return ranOutOfMemory || (settings.maxRuns() > 0 && runs >= settings.maxRuns());
   }
@@ -186,13 +189,16 @@ public final class Drone implements Runnable, AutoCloseable {
     return settings.name();
   }
 
-  /** Ends the drone; does not wait. */
+  /** Stops the drone, without waiting. */
   @Override
   public void close() {
     closed = true;
   }
 
-  /** Ends the drone and tells its leader why, from the calling thread: its own may have died. */
+  /**
+   * Stops the drone and tells its leader why. Sends from the calling thread, since the drone's own
+   * thread may have died.
+   */
   public void abort(String reason) {
     abortReason = reason;
     unfit = true;
@@ -205,7 +211,7 @@ public final class Drone implements Runnable, AutoCloseable {
     }
   }
 
-  /** Takes part in no further run, and ends after the present one; does not wait. */
+  /** Makes the drone refuse further runs and exit after the current one. Does not wait. */
   public void drain() {
     draining = true;
   }
@@ -215,12 +221,14 @@ public final class Drone implements Runnable, AutoCloseable {
     return busy;
   }
 
-  /** Tells whether its process must be restarted: it is damaged, or a run waits for it. */
+  /**
+   * Tells whether the process must be restarted, because it is damaged or a run awaits the restart.
+   */
   public boolean needsRestart() {
     return unfit || ranOutOfMemory || isExpectedBack;
   }
 
-  /** Handles a message. On the channel that reaches all drones, only roll calls count. */
+  /** Handles a message. On the channel that reaches all drones, all but roll calls are ignored. */
   private void receive(byte[] bytes, boolean isToAll) {
     try {
       Envelope envelope = codec.decode(bytes);

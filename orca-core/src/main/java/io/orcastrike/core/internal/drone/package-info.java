@@ -1,4 +1,4 @@
-/** The member of a swarm: joins a run, prepares its test, and reports results and health. */
+/** The drone, which joins a run, prepares its test, and reports results and health. */
 @NullMarked
 package io.orcastrike.core.internal.drone;
 

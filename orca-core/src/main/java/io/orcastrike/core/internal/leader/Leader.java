@@ -239,7 +239,7 @@ public final class Leader {
     } catch (TestLifecycle.SetUpException e) {
       control.reportEndings();
       reports.fail(StopReason.notPrepared(e.getMessage()));
-      if (reports.isEnding()) { // the ending is then the reason
+      if (reports.isEnding()) { // the stop request is then the reason
         reports.warn(Fault.Topic.TEST, e.getMessage());
       }
       return Optional.empty();
@@ -311,7 +311,7 @@ public final class Leader {
     return byDigest;
   }
 
-  /** Collects the effects of messages, endings and time, and performs them. */
+  /** Runs one turn of the event loop: handles messages, stop requests and timers. */
   private void turn(LeaderStateMachine machine, LeaderInbox inbox) throws InterruptedException {
     sendWaitingStop(machine);
     inbox.read(machine, TICK, effects -> perform(machine, effects), () -> sendWaitingStop(machine));
@@ -350,7 +350,7 @@ public final class Leader {
     }
   }
 
-  /** Journals and merges. Messages are only collected, for {@link #syncAndSend}. */
+  /** Performs effects, except that outgoing messages are only queued for {@link #syncAndSend}. */
   private void perform(LeaderStateMachine machine, List<Effect> effects) {
     pending.addAll(effects);
     while (!pending.isEmpty()) {

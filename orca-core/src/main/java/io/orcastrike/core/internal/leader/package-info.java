@@ -1,5 +1,5 @@
 /**
- * The leader of a run: forms a team, merges what it sends, reaches the verdict and feeds the sinks.
+ * The leader of a run: forms a team, merges its results, reaches the verdict and feeds the sinks.
  */
 @NullMarked
 package io.orcastrike.core.internal.leader;

@@ -1,4 +1,4 @@
-/** Reads a test's files and defines its classes, apart from those of the host. */
+/** Reads a test's files and defines its classes, isolated from those of the host. */
 @NullMarked
 package io.orcastrike.core.internal.loader;
 

@@ -1,4 +1,4 @@
-/** What the sinks, transports, loaders and probes that connect to a server share. */
+/** Connection errors and time limits, shared by sinks, transports, loaders and probes. */
 @NullMarked
 package io.orcastrike.core.internal.net;
 

@@ -1,4 +1,4 @@
-/** Bounds the text that comes from tests, targets and drones. */
+/** Limits the length of text that comes from tests, targets and drones. */
 @NullMarked
 package io.orcastrike.core.internal.text;
 

@@ -1,4 +1,4 @@
-/** A clock for runs in tests, which a pause of the JVM must not disturb. */
+/** A clock for Orca's own tests that ignores pauses of the JVM. */
 @NullMarked
 package io.orcastrike.core.internal.time;
 

@@ -1,6 +1,6 @@
 /**
- * Puts faults and thresholds into words, and chooses those of an answer. It reads only the values
- * of a result, and no rule reads what it writes.
+ * Describes faults and thresholds in words, and selects those that an answer shows. It reads only
+ * the values of a result, and no rule depends on the wording.
  */
 @NullMarked
 package io.orcastrike.result.internal.wording;

@@ -74,7 +74,7 @@ class LeaseTest {
     assertThat(holds(lease)).isFalse();
   }
 
-  /** Each step is too small to be noticed, and so is what they come to. */
+  /** Each clock step is too small to be noticed, and so is their sum. */
   @Test
   void limitsSuspendHiddenByClockRollback() {
     clock.suspend(-3.8);

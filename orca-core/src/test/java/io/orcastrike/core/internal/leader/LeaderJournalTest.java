@@ -288,7 +288,7 @@ class LeaderJournalTest {
             Message.LeaderHeartbeat.class,
             Message.Acknowledgement.class);
     assertThat(batches).hasSize(DRONES);
-    // Each batch stands in the journal once.
+    // Each batch appears in the journal once.
     List<Object> all =
         events.stream()
             .filter(event -> event.what() == What.WRITTEN)

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A sink that takes the record and notes its calls; a test says what goes wrong at them. */
+/** An interval sink that records its calls. A test can make them fail. */
 public class NotedRecordSink implements IntervalSink {
   final Queue<String> calls = new ConcurrentLinkedQueue<>();
   public final Queue<RecordedInterval> intervals = new ConcurrentLinkedQueue<>();

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs whose record goes elsewhere. */
+/** Tests runs that deliver their intervals to a sink. */
 @Timeout(60)
 class RecordSinkRunTest {
   private final Script script =

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What sinks are fed with of a run's record, and what becomes of those that do not keep up. */
+/** Tests how sinks receive a run's intervals, and how slow sinks are handled. */
 @Timeout(60)
 class RunSinksTest {
   private static final Duration PATIENT = Duration.ofSeconds(50);
@@ -224,9 +224,7 @@ class RunSinksTest {
     }
   }
 
-  /**
-   * A library may turn an interrupt into something else; nobody waits for the sink all the same.
-   */
+  /** A library may swallow an interrupt; the run still does not wait for the sink. */
   @Test
   void stopsCallingSinkThatSwallowsInterrupt() throws Exception {
     NotedRecordSink swallowing =

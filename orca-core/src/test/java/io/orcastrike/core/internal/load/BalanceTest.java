@@ -30,9 +30,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Small random plans by the machine's clock: however they end, every iteration is accounted for.
- */
+/** Runs small random plans in real time. However they end, every iteration is accounted for. */
 @Timeout(60)
 class BalanceTest {
   private static final int PLANS = 80;

@@ -6,7 +6,7 @@ import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
 
-/** What a drone has counted, warm-up too. */
+/** A drone's counts, including the warm-up. */
 public record Counts(
     long planned,
     long started,

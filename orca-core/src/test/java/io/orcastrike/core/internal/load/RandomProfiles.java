@@ -8,7 +8,7 @@ import io.orcastrike.api.Stage;
 import java.time.Duration;
 import java.util.SplittableRandom;
 
-/** Arrival rates of all shapes, and their integral by another way than the code's own. */
+/** Generates random arrival rates, and integrates them independently of the code under test. */
 final class RandomProfiles {
   private RandomProfiles() {}
 

@@ -48,7 +48,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a drone counts as a request, and with which time. */
+/** Tests what a drone counts as a request, and which time it records. */
 @Timeout(30)
 class RequestsTest {
   private static final ArrivalRate ONE = arrivalRate(perSecond(1)).hold(ofSeconds(1));

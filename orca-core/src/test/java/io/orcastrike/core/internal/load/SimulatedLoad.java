@@ -20,7 +20,7 @@ import java.time.Duration;
  */
 public final class SimulatedLoad {
 
-  /** Hears of each start. */
+  /** A listener for iteration starts. */
   @FunctionalInterface
   public interface Starts {
     /** A number was started. */

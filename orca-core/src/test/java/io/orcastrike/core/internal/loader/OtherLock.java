@@ -7,7 +7,7 @@ import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
 import java.util.List;
 
-/** A leader's loader that locks other files than it has. */
+/** A leader's loader whose lock does not match its files. */
 record OtherLock(TestLoader loader) implements TestLoader {
 
   @Override

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Whatever comes, and in whatever order, it stands in exactly one interval of its drone. */
+/**
+ * Every snapshot is counted in exactly one interval of its drone, in whatever order snapshots
+ * arrive.
+ */
 class DroneIntervalMergerTest {
   private static final int SEEDS = RandomCases.times(5);
 

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Makes snapshots. As a drone does, it adds the unnamed requests that iterations stand for: all of
+ * Makes snapshots. As a drone does, it adds the unnamed requests that iterations count as: all of
  * them if their scenario has no request in the snapshot, and otherwise the failures that exceed
  * those of its requests.
  */

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Has the codec read bytes of somebody who means harm. Nothing but a {@link CodecException} may
- * come of them, in bounded memory; and what is let in must be writable, since the leader writes it
- * to its journal, and readable again.
+ * Feeds malicious bytes to the codec. It may throw only {@link CodecException}, and must use
+ * bounded memory. Any message that it accepts must survive a round trip, since the leader writes it
+ * to its journal.
  *
  * <p>Used by one thread at a time.
  */

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.core.RandomCases;
 import org.junit.jupiter.api.Test;
 
-/** The codec against bytes of somebody who means harm. */
+/** Fuzzes the codec with malicious input. */
 class CodecFuzzTest {
   private static final int INPUTS = RandomCases.times(6_500);
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Messages as somebody might send who means harm: valid ones with some changes, all by a seed.
+ * Generates malicious messages by mutating valid ones, from a seed.
  *
  * <p>Used by one thread at a time.
  */

@@ -8,8 +8,8 @@ import java.util.SplittableRandom;
 import java.util.zip.Deflater;
 
 /**
- * Distributions whose headers ask for much, or whose counts do, as base64: unguarded, the histogram
- * library takes 99 MB for 38 bytes.
+ * Base64 distributions whose headers or counts demand much memory. Without a guard, the histogram
+ * library allocates 99 MB for 38 bytes of input.
  *
  * <p>Used by one thread at a time.
  */

@@ -34,8 +34,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A drone that means harm: it joins as any other, and then says what is true, what is not, and what
- * is no message at all, each as often as its seed has it.
+ * A malicious drone. It joins normally, and then sends true, false and malformed messages in
+ * proportions that depend on its seed.
  *
  * <p>Used by one thread at a time.
  */
@@ -69,11 +69,11 @@ final class HostileDrone {
   }
 
   /**
-   * Returns what it says next.
+   * Returns its next message.
    *
-   * @param others whose process ids it has heard
-   * @param t0 for which a team is to be ready; 0: none
-   * @param second of the run; below 0: it does not go
+   * @param others the process ids that it has seen
+   * @param t0 the proposed start time; 0 if there is none
+   * @param second the second of the run; negative if the load has not started
    */
   byte[] next(List<String> others, long t0, int second) {
     Message message = message(t0, second);

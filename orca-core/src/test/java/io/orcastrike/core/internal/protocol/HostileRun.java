@@ -38,8 +38,8 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run with honest drones and a hostile one, in virtual time; everything follows from the seed.
- * Whatever the hostile one says, the others' numbers stay exact, and the leader's work and memory
+ * A run with honest drones and a hostile one, in virtual time; the seed determines everything.
+ * Whatever the hostile one sends, the others' numbers stay exact, and the leader's work and memory
  * within bounds.
  */
 final class HostileRun {
@@ -193,7 +193,7 @@ final class HostileRun {
     leader = new LeaderStateMachine(settings, times.now());
   }
 
-  /** Lets the run come to its end, and returns whether the hostile drone was in its team. */
+  /** Runs to completion, and returns whether the hostile drone was in the team. */
   boolean run() {
     perform(leader.prepare(settings, times.now()));
     for (long millis = 0; leader.state() != State.OVER; millis += STEP_MILLIS) {

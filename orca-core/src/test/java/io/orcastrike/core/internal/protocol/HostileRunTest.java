@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.core.RandomCases;
 import org.junit.jupiter.api.Test;
 
-/** A leader against a drone that means harm. */
+/** Tests a leader against a malicious drone. */
 class HostileRunTest {
   private static final int SEEDS = RandomCases.times(65);
 

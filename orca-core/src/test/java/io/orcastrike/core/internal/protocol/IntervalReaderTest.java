@@ -26,7 +26,7 @@ import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a leader records can be read back, and while it is written. */
+/** The intervals that a leader records can be read back, even while they are being written. */
 class IntervalReaderTest {
   private static final TeamMember MEMBER = new TeamMember("p-1", "north \u20ac", "1.2");
 

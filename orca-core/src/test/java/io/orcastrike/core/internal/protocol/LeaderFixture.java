@@ -13,7 +13,7 @@ import io.orcastrike.core.internal.protocol.Message.Phase;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A leader with its bus, its journal and the drones that it hears. */
+/** A leader with its bus, its journal and the drones that send to it. */
 public abstract class LeaderFixture {
   public final Times times = new Times();
   final List<Envelope> journal = new ArrayList<>();

@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What the leader accepts about the end of a load and about writes, 10 s into the run. */
+/** Tests which reports of a load's end and of writes the leader accepts, 10 s into the run. */
 class MessageLimitsTest {
   private static final long TOO_LONG = 60_000_000;
   private static final Plan PLAN =

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** When a leader holds drones, and what it says while it waits for them. */
+/** Tests when a leader reserves drones, and what it reports while it waits for them. */
 class QuorumTest extends LeaderFixture {
   @Test
   void invitesNobodyUntilEnoughDronesHaveAnswered() {

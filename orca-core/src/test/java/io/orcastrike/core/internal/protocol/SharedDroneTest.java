@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How a drone that several leaders want chooses among them, and gets rid of one. */
+/** Tests how a drone chooses among several leaders, and how it drops one. */
 class SharedDroneTest extends DroneFixture {
   private static final long SECOND = 1_000_000_000L;
   private static final String OLDER = "20250101-000000-0001";

@@ -30,7 +30,7 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 
-/** Slices that no drone has recorded. */
+/** Builds synthetic snapshots. */
 final class Slices {
   private Slices() {}
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the tests of both machines share: the times of a swarm, a clock moved by hand, messages. */
+/** Fixtures for the tests of both state machines: protocol timings, a manual clock and messages. */
 public final class Times {
   static final ProtocolTiming SWARM = ProtocolTiming.SWARM;
   static final Channels CHANNELS = new Channels("tests");

@@ -17,7 +17,7 @@ import io.orcastrike.result.internal.wording.ReportedFault.Part;
 import io.orcastrike.result.internal.wording.ReportedFaults;
 import org.junit.jupiter.api.Test;
 
-/** Each fault is told once, by its cause, however many thresholds it broke. */
+/** Each fault is reported once, by its cause, however many thresholds it broke. */
 class FaultsTest {
   @Test
   void tellsAFailingRequestOnce() {

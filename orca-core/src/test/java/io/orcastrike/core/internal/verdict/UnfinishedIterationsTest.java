@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What becomes of the iterations that are cut off 5 s after a load of 10 s. */
+/** Tests iterations that are cut off 5 s after a load of 10 s. */
 class UnfinishedIterationsTest {
   private static final ArrivalRate LOAD =
       LoadProfile.arrivalRate(perSecond(10)).hold(ofSeconds(10)).grace(ofSeconds(5));

@@ -1,4 +1,4 @@
-/** Dashboards for Kibana, which are in a file beside these classes, and their import. */
+/** Imports the Kibana dashboards, which are a resource of this package. */
 @NullMarked
 package io.orcastrike.elasticsearch.internal.kibana;
 

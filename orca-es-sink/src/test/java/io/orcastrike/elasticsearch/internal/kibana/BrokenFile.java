@@ -9,9 +9,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * The file for Kibana taken apart, so that a test can break any part of it. JSON within JSON is
- * open, too, for the dashboards that were touched, and closed again by {@link #text}. Panels are
- * those of the run overview unless another is named, by the begin of their titles.
+ * The parsed Kibana import file, of which a test can break any part. Embedded JSON is parsed too,
+ * for the dashboards that a test touches, and {@link #text} serializes it again. Panels are found
+ * by the start of their titles, in the run overview unless another dashboard is named.
  */
 final class BrokenFile {
   private final List<JsonNode> objects =

@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Whether controls are in order and offer values of fields that have values to offer. */
+/** Checks that controls are valid, and use fields that have values to offer. */
 final class ControlRules {
   /** The data view of events. */
   private static final String LOGS = "96cf93cd-1137-34ea-a04c-8f7974587c32";

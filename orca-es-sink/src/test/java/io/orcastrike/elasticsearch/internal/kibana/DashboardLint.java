@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds what Kibana would refuse, drop or show wrongly in a file to import, as there is no Kibana
- * to ask: what its schemas forbid, what its importer checks, and what a panel asks of documents.
+ * Finds what Kibana would reject, drop or show wrongly in an import file, since the tests have no
+ * Kibana. It applies Kibana's schemas and import checks, and checks the fields that panels query.
  */
 final class DashboardLint {
   private DashboardLint() {}

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The lint finds each mistake that it is made for: the real file is broken in each way. */
+/** Breaks the real file in each way that the lint should detect, and checks that it does. */
 class DashboardLintTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource({"lines", "placing", "references", "columns", "requests", "vega"})

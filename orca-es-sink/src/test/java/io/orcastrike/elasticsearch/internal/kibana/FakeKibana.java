@@ -17,7 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import javax.net.ssl.SSLContext;
 
-/** A server that answers an import as Kibana does, or as the test wants it, and remembers it. */
+/** A fake of Kibana's import API that records requests. A test can replace its response. */
 final class FakeKibana implements AutoCloseable {
   private final HttpServer server;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();

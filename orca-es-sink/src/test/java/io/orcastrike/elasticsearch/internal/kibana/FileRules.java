@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What holds for each line of a file: its form, its version, what it refers to. */
+/** Checks the format, version and references of each line of an import file. */
 final class FileRules {
   private static final Set<String> MEMBERS =
       Set.of(

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is said when there is no answer, or not all of it. */
+/** Tests the error messages for a missing or incomplete response. */
 class KibanaAwayTest {
   private static final char[] PASSWORD = "password".toCharArray();
   private static final Duration SOON = Duration.ofMillis(300);

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The queries behind the panels of a file for Kibana, told from the file alone. */
+/** The queries behind the panels of a file for Kibana, derived from the file alone. */
 final class KibanaQueries {
   private final ImportFile file;
   private final List<PanelQuery> queries = new ArrayList<>();

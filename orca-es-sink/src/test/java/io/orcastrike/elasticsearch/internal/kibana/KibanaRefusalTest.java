@@ -7,7 +7,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is said when Kibana, or something that was taken for it, does not import everything. */
+/**
+ * Tests the error messages when Kibana, or a server mistaken for it, does not import everything.
+ */
 class KibanaRefusalTest {
   private static final String JSON = "{\"statusCode\":%s,\"error\":\"E\",\"message\":\"%s\"}";
 

@@ -5,8 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The part of Kibana's query language that the dashboards use, made into what Kibana makes of it:
- * {@code [not] field : "value"} or {@code [not] field : *}, joined by {@code and}.
+ * Translates the subset of Kibana's query language that the dashboards use, as Kibana does: {@code
+ * [not] field : "value"} or {@code [not] field : *}, joined by {@code and}.
  */
 final class Kql {
   private static final Pattern CLAUSE =

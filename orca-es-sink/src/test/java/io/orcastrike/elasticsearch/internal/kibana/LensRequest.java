@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 
-/** The search that a Lens panel amounts to: its query, and its columns as aggregations. */
+/** The search that a Lens panel sends: its query, and its columns as aggregations. */
 final class LensRequest {
   /** What Kibana takes for "auto" depends on the range; here it is the interval of a document. */
   private static final String AUTO = "10s";

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Whether the columns of a Lens panel and what is shown of them fit each other. */
+/** Checks that the columns of a Lens panel match its visualization. */
 final class LensRules {
   private static final Set<String> BUCKETS = Set.of("date_histogram", "terms");
   private static final Map<String, List<String>> PICTURES =

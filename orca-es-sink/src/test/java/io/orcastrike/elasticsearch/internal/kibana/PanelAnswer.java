@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What a panel shows of the real run alone: the answer of Elasticsearch to its query. */
+/** Elasticsearch's response to a panel's query, restricted to the {@link RealRun}. */
 record PanelAnswer(JsonNode json) {
   static PanelAnswer of(String dashboard, String panel) {
     return of(

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * What a panel asks Elasticsearch: {@code POST /{index}/_search} with the body, but for the range
- * of time and what is chosen in the controls.
+ * The search that a panel sends: {@code POST /{index}/_search} with the body, without the time
+ * range and the selections in the controls.
  */
 public record PanelQuery(String dashboard, String panel, String index, JsonNode body) {
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What the panels ask of a real server, and whether its answers are the report of the run. */
+/** Runs the panels' queries on a real server, and compares the results with the run's report. */
 @Timeout(300)
 @Tag("machine")
 class PanelValuesTest {

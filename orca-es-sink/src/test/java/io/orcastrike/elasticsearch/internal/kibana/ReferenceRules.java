@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Whether a dashboard lists, under the names that Kibana expects, what its parts refer to. */
+/**
+ * Checks that a dashboard lists the references of its parts under the names that Kibana expects.
+ */
 final class ReferenceRules {
   private static final Pattern LINK = Pattern.compile("]\\(([^)]*)\\)");
   private static final String VIEW = "#/view/";

@@ -12,7 +12,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Whether a search asks only for fields that its documents have, and only what they can tell. */
+/**
+ * Checks that a search uses only fields that its documents have, in ways that their types support.
+ */
 final class RequestRules {
   private static final Map<String, Predicate<Type>> FITTING =
       Map.of(

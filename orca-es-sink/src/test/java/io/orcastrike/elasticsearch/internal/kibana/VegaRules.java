@@ -5,7 +5,9 @@ import io.orcastrike.elasticsearch.internal.Fields;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Whether a Vega panel asks as Kibana lets it, and reads what the answer has. */
+/**
+ * Checks that a Vega panel sends a query that Kibana allows, and reads only what the response has.
+ */
 final class VegaRules {
   private static final String PREFIX = "aggregations.";
   private static final String SUFFIX = ".buckets";

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code orca doctor}, with servers that are there, and some that are not. */
+/** Tests {@code orca doctor} with reachable and unreachable servers. */
 @Timeout(60)
 @Tag("slow")
 class DoctorCommandTest {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a test of one source file has with it without naming it. */
+/** Tests what a single-file test can use without declaring it. */
 @Timeout(60)
 @Tag("slow")
 class JavaSourceTest {

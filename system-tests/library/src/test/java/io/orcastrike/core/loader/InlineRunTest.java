@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Drones that have nothing run a test that their leader sends. */
+/** Drones without the test's files run a test that their leader sends. */
 @Timeout(60)
 @Tag("slow")
 class InlineRunTest {

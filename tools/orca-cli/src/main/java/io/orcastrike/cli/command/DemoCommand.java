@@ -156,7 +156,7 @@ public final class DemoCommand implements Callable<Integer> {
         .run(builder, loader.name(), (report, summary) -> guide(report, summary, next));
   }
 
-  /** Leads on to the next lesson, unless the answer has to say why this one went wrong. */
+  /** Suggests the next demo, unless this run went wrong and the answer must explain why. */
   private void guide(RunReport report, TextSummary summary, Next next) {
     if (report.verdict() == Verdict.PASSED || report.verdict() == Verdict.FAILED) {
       summary.nextStep(next.advice(), next.command());

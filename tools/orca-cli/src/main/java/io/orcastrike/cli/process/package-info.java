@@ -1,4 +1,4 @@
-/** What the program does as a process: exit codes, signals, logging, health. */
+/** Process concerns: exit codes, signals, logging and health. */
 @NullMarked
 package io.orcastrike.cli.process;
 

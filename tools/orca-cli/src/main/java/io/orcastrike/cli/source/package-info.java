@@ -1,4 +1,4 @@
-/** Finds out what TEST on the command line means, and loads it. */
+/** Resolves the TEST argument of the command line, and loads the test. */
 @NullMarked
 package io.orcastrike.cli.source;
 

@@ -43,7 +43,7 @@ class EarlierReleasesTest {
   /** An example of each kind of fault and remark. Like the archives, an example never changes. */
   private static final Path KINDS = Path.of("src/test/releases/kinds.json");
 
-  /** The paths of the texts that are worded or compressed anew. */
+  /** The paths of the texts that each release words or compresses differently. */
   private static final Pattern REWRITTEN =
       Pattern.compile(".*/(explanation|histogram|reference/(reasons|warnings)/\\d+)");
 
@@ -131,7 +131,7 @@ class EarlierReleasesTest {
 
     for (String run : List.of("passed", "failed", "diagnosed")) {
       ObjectNode stored = (ObjectNode) JSON.readTree(result(run).toFile());
-      stored.remove(List.of("answer", "reasons", "warnings")); // each release words them anew
+      stored.remove(List.of("answer", "reasons", "warnings")); // each release may reword them
       JsonNode read = JSON.readTree(ResultJson.text(ResultJson.readConclusion(result(run))));
 
       assertKept(run, stored, read);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A visit of yesterday is done again, at a shop whose sessions are others today. */
+/** Replays an imported visit against a shop whose sessions differ from the recorded ones. */
 @Tag("slow")
 class ImportCommandTest {
   private static final String LOGIN =

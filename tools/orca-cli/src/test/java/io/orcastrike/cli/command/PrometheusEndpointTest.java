@@ -42,7 +42,7 @@ class PrometheusEndpointTest {
 
   private final TestConsole console = new TestConsole().toleratingLag();
 
-  /** Its second iteration ends once the page has told of the first. */
+  /** Its second iteration ends once the page has reported the first. */
   private static final String SCRAPED =
       Sources.test(
           "Scraped",

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What each check makes of what it reads. */
+/** Tests how each check interprets its readings. */
 @Timeout(30)
 class ReadingsTest {
   @TempDir Path folder;

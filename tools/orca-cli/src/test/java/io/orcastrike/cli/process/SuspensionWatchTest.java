@@ -28,7 +28,7 @@ class SuspensionWatchTest {
     return lines;
   }
 
-  /** Only its wall time goes on while it sleeps. */
+  /** Only its wall time advances while it sleeps. */
   private static final class SleepingLaptop implements Clock {
     private final Iterator<Integer> sleepMillis;
     private long awake;

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With a script in place of Gradle's wrapper, as no current Gradle can be had everywhere. */
+/**
+ * Uses a script in place of Gradle's wrapper, since a current Gradle is not available everywhere.
+ */
 class GradleProjectTest {
   private static final String LOCAL = "maven.repo.local";
 
@@ -74,7 +76,7 @@ class GradleProjectTest {
     return folder.resolve("classes");
   }
 
-  /** Stands in the folder of the whole build, above the project. */
+  /** Writes the wrapper into the root folder of the build, above the project. */
   private void wrapper(String script) throws Exception {
     Path wrapper = Files.writeString(folder.resolve("shop/gradlew"), "#!/bin/sh\n" + script);
     assertThat(wrapper.toFile().setExecutable(true)).isTrue();

@@ -1,4 +1,4 @@
-/** What a probe reports of a JVM's request threads, and the bounded history of those dumps. */
+/** The thread dumps that a probe reports for a JVM's request threads, and their bounded history. */
 @NullMarked
 package io.orcastrike.probes.internal.profile;
 

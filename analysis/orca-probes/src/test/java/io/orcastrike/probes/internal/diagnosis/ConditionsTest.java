@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The line on garbage collection and other processes. */
+/** Tests the finding on garbage collection and other processes. */
 class ConditionsTest {
   private static final TargetMetric OTHERS =
       new TargetMetric("jvm", "", SHARE, "").withCause(CPU_CONTENTION);

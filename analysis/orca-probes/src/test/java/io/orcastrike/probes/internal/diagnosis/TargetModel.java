@@ -66,7 +66,7 @@ final class TargetModel {
     }
   }
 
-  /** Makes the client give up after this time, while the target goes on. */
+  /** Makes the client give up after this time, while the target keeps working. */
   TargetModel failingAfter(double seconds) {
     timeout = seconds;
     return this;

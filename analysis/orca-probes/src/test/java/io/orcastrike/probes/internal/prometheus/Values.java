@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Keeps what a probe records. */
+/** Collects the values that a probe records. */
 final class Values implements Probe.Recorder {
   final List<Value> all = new CopyOnWriteArrayList<>();
   final CopyOnWriteArrayList<String> warnings = new CopyOnWriteArrayList<>();

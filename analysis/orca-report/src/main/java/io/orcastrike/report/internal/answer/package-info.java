@@ -1,7 +1,7 @@
 /**
  * Turns a run, a capacity search or a comparison into its {@link
- * io.orcastrike.report.internal.answer.StyledAnswer}. This package chooses what to say, and words
- * it. The outputs only lay it out.
+ * io.orcastrike.report.internal.answer.StyledAnswer}. This package chooses the content and the
+ * wording. The outputs only lay it out.
  */
 @NullMarked
 package io.orcastrike.report.internal.answer;

@@ -1,4 +1,4 @@
-/** What a trial of a capacity search can measure, and what its run means. */
+/** Sizes and evaluates the trials of a capacity search. */
 @NullMarked
 package io.orcastrike.report.internal.capacity;
 

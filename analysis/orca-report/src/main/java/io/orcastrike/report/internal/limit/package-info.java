@@ -1,4 +1,4 @@
-/** What answers, charts and comparisons all ask about the results of limits. */
+/** Threshold results in the form that answers, charts and comparisons share. */
 @NullMarked
 package io.orcastrike.report.internal.limit;
 

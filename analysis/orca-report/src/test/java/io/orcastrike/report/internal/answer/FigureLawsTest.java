@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the answer shows of simulated runs, whatever their verdict. */
+/** Invariants of the figures in the answers of simulated runs, whatever their verdict. */
 @Tag("slow")
 class FigureLawsTest {
   static LongStream seeds() {

@@ -67,7 +67,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the gallery cannot show: that all outputs agree, and the edges of the rules. */
+/** Tests what the gallery cannot show: that all outputs agree, and the edge cases of the rules. */
 @Tag("slow")
 class RunAnswerTest {
   private static final String LOAD = "300 users for 10 minutes, after a warm-up of 1 minute";

@@ -10,13 +10,13 @@ import java.util.OptionalLong;
 import java.util.Random;
 
 /**
- * A target whose capacity is known, and in each trial a little another one.
+ * A target with a known capacity, which varies slightly from trial to trial.
  *
  * @param capacity per second
- * @param noise by which it varies from trial to trial, of its logarithm
- * @param mishap the share of trials that break for reasons of their own
- * @param reach from which rate on trials cannot be believed
- * @param random of what varies
+ * @param noise the standard deviation of the capacity's logarithm
+ * @param mishap the share of trials that fail for unrelated reasons
+ * @param reach the rate beyond which trials are invalid
+ * @param random the source of the variation
  */
 record SimulatedTarget(double capacity, double noise, double mishap, double reach, Random random) {
   /** A target that is the same in every trial. */

@@ -42,7 +42,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Runs at a rate that is kept instead of the plan's curves, and what they say as trials. */
+/**
+ * Tests runs at a steady rate that replaces the plan's profiles, and their evaluation as trials.
+ */
 @Timeout(60)
 @Tag("machine")
 class SteadyRunTest {

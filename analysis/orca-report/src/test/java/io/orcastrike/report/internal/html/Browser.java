@@ -20,7 +20,7 @@ import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 
-/** Chromium without a window, started once for all tests that take one. */
+/** Headless Chromium, started once and shared by all tests. */
 final class Browser implements AutoCloseable {
   private final Path profile = Files.createTempDirectory("browser");
   private final ChromeDriver driver;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.interactions.Actions;
 
-/** The page as a person has it, opened from the disk. */
+/** Tests the report's charts in a browser that opens the page from disk. */
 @InBrowser
 class ChartsInBrowserTest {
   private static final RunReport REPORT = MadeUpRun.of(60);

@@ -2,9 +2,9 @@ package io.orcastrike.report.internal.html;
 
 import java.util.List;
 
-/** Names that want to be more than names. */
+/** Names that attempt to inject markup or scripts. */
 final class Hostile {
-  /** What is run by one of them says so here. */
+  /** The window property that an injected script sets if it runs. */
   static final String SIGN = "hostile";
 
   static final List<String> NAMES =

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Names that want to be more than names, everywhere in a report. */
+/** Puts names that attempt to inject markup or scripts everywhere in a report. */
 @InBrowser
 class HostileNamesInBrowserTest {
   private static final RunReport REPORT = MadeUpRun.of(30, Hostile.NAMES, 1, 5, 1);

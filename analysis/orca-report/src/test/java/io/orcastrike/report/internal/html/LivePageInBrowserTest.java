@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A page of a run that goes on. */
+/** Tests the live page of a run in progress. */
 @InBrowser
 class LivePageInBrowserTest {
   private static final RunReport REPORT = MadeUpRun.of(60);

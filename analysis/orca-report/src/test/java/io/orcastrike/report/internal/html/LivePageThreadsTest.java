@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A program that forgets a page ends all the same. */
+/** A live page that is never closed does not keep the JVM alive. */
 @Timeout(60)
 class LivePageThreadsTest {
 

@@ -126,7 +126,7 @@ class LiveStateTest {
     assertThat(slow.next(-1, SOON)).isPresent();
     FutureTask<Boolean> isLast = new FutureTask<>(() -> slow.next(1, SOON).orElseThrow().isLast());
     Thread.ofVirtual().start(isLast);
-    slow.progressed(SampleReports.progress(REPORT, 1)); // not told: it would cost too much so soon
+    slow.progressed(SampleReports.progress(REPORT, 1)); // not published: too costly so soon
     slow.progressed(SampleReports.progress(REPORT, 2));
     slow.ended(REPORT.outcome(Deliveries.NONE));
     assertThat(isLast.get(20, TimeUnit.SECONDS)).isTrue();

@@ -43,8 +43,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
- * A run that never was, with latencies as real ones are: log-normal, with a stall in the middle.
- * The same every time.
+ * A deterministic, made-up run with log-normal latencies and a stall in the middle.
  *
  * <p>Used by one thread at a time.
  */

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.By;
 
-/** The page where a server forbids scripts and styles, as Jenkins does for what a build leaves. */
+/** The page where a server forbids scripts and styles, as Jenkins does for build artifacts. */
 @InBrowser
 class WithoutScriptsInBrowserTest {
   private static final String POLICY =

@@ -1,4 +1,4 @@
-/** What a client and its users keep, and how one request of a user is sent. */
+/** The state of a client and its users, and the sending of a user's request. */
 @NullMarked
 package io.orcastrike.http.internal.session;
 

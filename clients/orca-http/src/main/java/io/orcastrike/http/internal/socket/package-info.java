@@ -1,4 +1,4 @@
-/** TCP and TLS connections whose every operation has a timeout. */
+/** TCP and TLS connections with a timeout on every operation. */
 @NullMarked
 package io.orcastrike.http.internal.socket;
 

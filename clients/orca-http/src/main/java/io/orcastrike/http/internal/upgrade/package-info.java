@@ -1,4 +1,4 @@
-/** How another module takes over the connection of a call. */
+/** Lets another module take over the connection of a call. */
 @NullMarked
 package io.orcastrike.http.internal.upgrade;
 

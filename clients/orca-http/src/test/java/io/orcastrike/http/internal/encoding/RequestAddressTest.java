@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Where URLs lead, as browsers see it. */
+/** URLs are resolved as in browsers. */
 class RequestAddressTest {
   private static final RequestAddress BASE = RequestAddress.of("http://shop.example/a/b?q=1");
 

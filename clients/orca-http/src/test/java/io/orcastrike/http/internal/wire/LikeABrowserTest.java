@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The whole client against servers that do what browsers put up with. */
+/** Tests the whole client against server quirks that browsers tolerate. */
 @Timeout(60)
 @Tag("slow")
 class LikeABrowserTest {

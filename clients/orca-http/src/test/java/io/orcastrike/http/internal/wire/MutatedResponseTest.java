@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Responses with mistakes by chance: each is read or refused, none hangs, and nothing stays open.
+ * Randomly corrupted responses are either read or rejected; none hangs or leaves a connection open.
  */
 class MutatedResponseTest {
   private static final int RESPONSES = 400;

@@ -6,13 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A response that servers do send, or should not, and what comes of it.
+ * An unusual or invalid response, and the expected outcome.
  *
  * @param closes whether the server closes the connection after it
- * @param surplus whether it goes on after its end, which is seen where it comes at once
- * @param status 0 where it is refused
+ * @param surplus whether extra bytes follow the response; detected only if they arrive with it
+ * @param status 0 if the response is rejected
  * @param kept whether the connection can be used again
- * @param failure with its message, where it is refused
+ * @param failure the expected exception, if the response is rejected
  */
 record OddResponse(
     String name,

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** Each odd response, at once and byte by byte; and what comes of the connection then. */
+/** Sends each odd response, whole and byte by byte, and checks whether the connection is reused. */
 class OddResponseTest {
   static final List<OddResponse> ALL = OddResponse.ALL;
   static final List<OddResponse> ENDING = ALL.stream().filter(odd -> !odd.surplus()).toList();

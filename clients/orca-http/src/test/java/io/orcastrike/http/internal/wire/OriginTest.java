@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Where a URL leads. */
+/** Tests the origin of a URL. */
 class OriginTest {
   @ParameterizedTest
   @CsvSource({

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** What a head says of its fields. */
+/** Tests access to the header fields of a response. */
 class ResponseHeadTest {
   private final ResponseHead head =
       parsed(

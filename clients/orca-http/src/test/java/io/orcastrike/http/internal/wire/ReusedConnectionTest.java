@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What may happen on a connection that was used before, where a poller waits for the bytes. */
+/** Tests reused connections, on which a poller waits for the response. */
 @Timeout(60)
 @Tag("slow")
 class ReusedConnectionTest {
@@ -178,7 +178,7 @@ class ReusedConnectionTest {
     }
   }
 
-  /** So that the end comes while the connection is handed to the poller, which goes on. */
+  /** The server closes while the connection is handed to the poller, which must keep working. */
   @Test
   void handlesCloseRightAfterResponse() throws Exception {
     try (ScriptedServer hasty = new ScriptedServer(ScriptedServer.Line::serveOnce);
@@ -221,7 +221,7 @@ class ReusedConnectionTest {
     }
   }
 
-  /** The system frees a socket when its poller looks again, which it is to do at once. */
+  /** A closed socket is freed only when the poller selects again, which must happen at once. */
   @Test
   void releasesClosedConnections() throws Exception {
     assumeTrue(Files.exists(OPEN_FILES));

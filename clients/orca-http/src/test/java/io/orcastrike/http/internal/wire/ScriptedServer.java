@@ -19,7 +19,7 @@ import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
-/** A server on the loopback interface that does with each connection what a script says. */
+/** A loopback server that runs a script for each connection. */
 final class ScriptedServer implements AutoCloseable {
   /** What is done with a connection; it is closed at the end of it, unless that was done. */
   interface Script {
@@ -189,7 +189,7 @@ final class ScriptedServer implements AutoCloseable {
       }
     }
 
-    /** Reads the head of a request, says so, and holds. */
+    /** Reads the head of a request, counts down the latch, and holds the connection. */
     void holdWhenAsked(CountDownLatch asked) throws Exception {
       head();
       asked.countDown();

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** The balance that a leader draws at the end of a run, held against what is true. */
+/** Compares the leader's iteration balance at the end of a run with the true counts. */
 final class Accounts {
   private static final String BALANCED = "planned = started + dropped + not reached + undelivered";
 

@@ -7,7 +7,7 @@ import io.orcastrike.core.internal.protocol.Message;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** A bus that loses, doubles, delays and reorders, by its seed. */
+/** A bus that loses, duplicates, delays and reorders messages, as its seed determines. */
 final class Bus {
   private static final long MILLI = 1_000_000L;
   private static final int MAX_START_DELAY_MILLIS = 6_000;

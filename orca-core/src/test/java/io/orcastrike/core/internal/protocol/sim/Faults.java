@@ -4,7 +4,7 @@ import io.orcastrike.core.internal.protocol.Message.Order;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** What goes wrong in a world, and when. */
+/** Schedules the faults of a simulated {@link World}. */
 final class Faults {
   private static final long SECOND = 1_000_000_000L;
 

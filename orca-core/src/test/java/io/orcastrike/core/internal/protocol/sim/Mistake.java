@@ -1,6 +1,6 @@
 package io.orcastrike.core.internal.protocol.sim;
 
-/** A mistake in the protocol, planted around the machines. */
+/** A protocol bug that is injected around the state machines. */
 enum Mistake {
   NONE(0),
   ACKNOWLEDGES_BEFORE_SYNC(0),

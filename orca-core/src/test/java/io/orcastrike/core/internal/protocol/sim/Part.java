@@ -11,7 +11,7 @@ import io.orcastrike.core.internal.protocol.Message.Order;
 import java.util.HashSet;
 import java.util.Set;
 
-/** What is true of a process's part in a run, whatever its machine makes of it. */
+/** The true state of one process in a run, independent of its state machine. */
 final class Part {
   private static final long SECOND = 1_000_000_000L;
   private static final long LEASE = 30 * SECOND;

@@ -4,7 +4,7 @@ import io.orcastrike.core.internal.protocol.Envelope;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** A process on the bus. It may be cut off, stand still, or die. */
+/** A process on the bus. It can be disconnected, frozen or killed. */
 abstract class Participant {
   private static final int MAX_PILED_UP = 2_000;
 

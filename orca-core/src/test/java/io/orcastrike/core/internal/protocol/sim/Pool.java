@@ -18,7 +18,7 @@ import java.util.TreeMap;
 
 /**
  * Runs that compete for drones, which refuse some of them and restart after each. Checks the rules
- * of a fair pool against what each leader hears and sends.
+ * of a fair pool against what each leader receives and sends.
  */
 final class Pool {
   static final String TOO_FAST = "too fast";

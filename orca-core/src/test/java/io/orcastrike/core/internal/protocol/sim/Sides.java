@@ -6,7 +6,7 @@ import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.result.IterationTotals;
 import java.util.List;
 
-/** A load's counts on both sides of the end of warm-up. */
+/** A load's counts before and after the end of the warm-up. */
 final class Sides {
   private Sides() {}
 

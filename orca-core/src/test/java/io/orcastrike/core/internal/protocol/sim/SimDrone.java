@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 
-/** A drone around its machine, with a load whose iterations take no time. */
+/** A simulated drone: the real state machine, with iterations that take no time. */
 final class SimDrone extends Participant {
   private static final long SECOND = 1_000_000_000L;
 

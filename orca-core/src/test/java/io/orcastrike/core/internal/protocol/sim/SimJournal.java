@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** A leader's journal on a disk that may tear and lie. */
+/** A leader's journal on an unreliable disk, which may lose unsynced entries. */
 final class SimJournal {
   private final List<Envelope> synced = new ArrayList<>();
   private final List<Envelope> written = new ArrayList<>();
@@ -19,7 +19,7 @@ final class SimJournal {
     written.clear();
   }
 
-  /** Of what was not synced, some may be there all the same. */
+  /** Persists a random prefix of the entries that were not synced. */
   void syncInPart(SplittableRandom random) {
     if (!written.isEmpty()) {
       synced.addAll(written.subList(0, random.nextInt(written.size() + 1)));

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
-/** The leader of a run around its machine, with journal and results. */
+/** A simulated leader: the real state machine, with a journal and results. */
 final class SimLeader extends Participant {
   private static final long SECOND = 1_000_000_000L;
 
@@ -164,7 +164,7 @@ final class SimLeader extends Participant {
     perform(machine.receive(heard, clock.now()));
   }
 
-  /** A sign of life counts if it is newer than all that came of the drone. */
+  /** A heartbeat counts only if it is newer than the drone's earlier messages. */
   private void noteSign(Envelope heard) {
     Header from = heard.header();
     if (heard.message() instanceof Message.Batch) {
@@ -350,7 +350,7 @@ final class SimLeader extends Participant {
     recover();
   }
 
-  /** Somebody has the report made of what is in the journal: all that drones may have forgotten. */
+  /** Recovers the report from the journal, which must hold all that drones may have discarded. */
   private void recover() {
     merged.clear();
     nextBatch.clear();

@@ -5,9 +5,9 @@ final class Simulation {
   private Simulation() {}
 
   /**
-   * Runs so many seeds.
+   * Runs the given number of seeds.
    *
-   * @return what came of them
+   * @return the counts of their events
    * @throws AssertionError at the first that breaks an invariant; it names the seed
    */
   static Tally run(long from, int seeds) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Both machines in virtual time, with everything going wrong that may. */
+/** Tests both state machines in virtual time, under every kind of fault. */
 class SimulationTest {
   /** With fewer than 170, some situations do not occur. */
   private static final int SEEDS = Math.max(170, RandomCases.times(85));

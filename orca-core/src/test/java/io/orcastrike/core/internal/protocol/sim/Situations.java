@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * Situations that faults by chance bring about too seldom: each in some worlds, by their seed, so
- * that the others draw the same numbers as without them.
+ * Forces situations that random faults produce too rarely. The seed selects the worlds that get
+ * one, so the other worlds draw the same random numbers as before.
  */
 final class Situations {
   private static final long SECOND = 1_000_000_000L;
@@ -60,7 +60,9 @@ final class Situations {
     return random.nextLong(kind == Kind.SLOW_LEADER ? 600 * SECOND : SECOND);
   }
 
-  /** A team was formed: one of it that is not heard for a while has it formed anew. */
+  /**
+   * Called when a team is formed. May mute a drone for a while, so that the team is formed again.
+   */
   void formed() {
     if (kind == Kind.OLD_STARTS && random.nextBoolean()) {
       long max = random.nextLong(4 * SECOND);

@@ -3,7 +3,7 @@ package io.orcastrike.core.internal.protocol.sim;
 import io.orcastrike.core.internal.protocol.ClockReading;
 import io.orcastrike.spi.Clock;
 
-/** The clocks of one machine: off by some, drifting, stepped, or standing still. */
+/** The clocks of one machine, which may be offset, drift, jump or stop. */
 final class SkewedClock implements Clock {
   private static final long WALL = 1_700_000_000_000_000_000L;
 

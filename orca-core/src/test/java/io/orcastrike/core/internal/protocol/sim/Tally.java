@@ -1,6 +1,6 @@
 package io.orcastrike.core.internal.protocol.sim;
 
-/** What came of many runs, so that nothing is asserted of nothing. */
+/** Counts the events of many runs, to show that the assertions were exercised. */
 final class Tally {
   int runs;
   int went;

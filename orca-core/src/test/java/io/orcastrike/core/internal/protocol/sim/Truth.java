@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** What is true of a run, as nobody in it can know; throws once an invariant does not hold. */
+/** The true state of a run, which no participant can see. Throws when an invariant is violated. */
 final class Truth {
   final SimLedger ledger;
   private final World world;
@@ -90,7 +90,7 @@ final class Truth {
     t0 = at;
   }
 
-  /** What was decided was told to drones: its journal must hold it. */
+  /** Records a loss that the leader has announced, and that its journal must therefore hold. */
   void said(Loss loss) {
     losses.add(loss);
   }

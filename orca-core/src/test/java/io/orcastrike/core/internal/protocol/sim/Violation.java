@@ -1,6 +1,6 @@
 package io.orcastrike.core.internal.protocol.sim;
 
-/** An invariant that does not hold. */
+/** Thrown when an invariant is violated. */
 final class Violation extends AssertionError {
   private static final long serialVersionUID = 1L;
 

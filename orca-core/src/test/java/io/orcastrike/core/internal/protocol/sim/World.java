@@ -18,7 +18,7 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
-/** Leaders, drones and a bus in virtual time; everything that happens follows from the seed. */
+/** Leaders, drones and a bus in virtual time; the seed determines everything. */
 final class World {
   static final List<PlanLine> PLAN =
       List.of(
@@ -270,12 +270,12 @@ final class World {
     return trouble == 0 || trouble + 60 * SECOND < now;
   }
 
-  /** Something happened by fault or by hand: only later must all come to rest. */
+  /** Notes a fault or a manual action. The world need not settle until after this time. */
   void changed(long until) {
     lastChange = Math.max(lastChange, until);
   }
 
-  /** A team is to be ready. */
+  /** Called when a team has been formed. */
   void formed() {
     situations.formed();
   }

@@ -16,7 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Drones that are held up again and again, as on a laptop whose processors the service fills. */
+/**
+ * Tests drones that are repeatedly delayed, as on a laptop where the service uses all processors.
+ */
 class BusyDronesTest extends Cases {
   private void holdUp(long frozenMillis, long runningMillis) {
     run.throttle(ofMillis(frozenMillis), ofMillis(runningMillis), ofSeconds(60));

@@ -32,7 +32,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The base of tests that run a plan against a target whose truth is known, in simulated time. */
+/**
+ * The base of tests that run a plan against a target whose behaviour is known, in simulated time.
+ */
 @Timeout(120)
 abstract class Cases {
   static final Threshold FEW_ERRORS = errorRate().below(0.02);

@@ -12,7 +12,7 @@ import io.orcastrike.result.internal.wording.ReportedFault.Part;
 import java.time.Duration;
 import java.util.List;
 
-/** What is said of iterations that are still running at the end of their grace period. */
+/** Tests how iterations are reported that are still running at the end of their grace period. */
 class CutOffTest extends Cases {
   @Case
   void doesNotWarnOfArrivalsThatZeroGraceCutsOff(int drones) throws Exception {

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** Limits on each request that exempt some names. */
+/** Tests thresholds on each request that exempt some names. */
 class ExemptionsTest extends Cases {
   private static final Threshold BUT_CHAT = p95().eachRequest().except("chat").below(ofSeconds(5));
 

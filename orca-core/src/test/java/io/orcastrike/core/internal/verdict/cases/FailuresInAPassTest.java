@@ -20,7 +20,7 @@ class FailuresInAPassTest extends Cases {
     return assertPasses(1, warnings).loadAnswer().headline();
   }
 
-  /** Goes on after a failed request, and checks its response. */
+  /** Continues after a failed request, and checks its response. */
   private void callAndCheck(Iteration it, boolean fails) throws Exception {
     try {
       call(it, "order", 10, fails);

@@ -14,7 +14,9 @@ import io.orcastrike.result.Verdict;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 
-/** One request stops answering while the others succeed, and timeouts that are no such hang. */
+/**
+ * Tests one request that hangs while the others succeed, and timeouts that do not count as a hang.
+ */
 @Tag("slow")
 class HungRequestsTest extends Cases {
   private static final Fault PAY_HUNG =

@@ -24,7 +24,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Users leave for good, most of them because their login is refused. */
+/** Users leave permanently, most of them because their login is refused. */
 class LeavingUsersTest extends Cases {
   private static final String REASON = "no login";
   private static final Users TEN = users(10).hold(ofSeconds(20));
@@ -203,7 +203,7 @@ class LeavingUsersTest extends Cases {
                 try {
                   it.leave(REASON);
                 } catch (RuntimeException e) {
-                  // as a test does that goes on after any error
+                  // like a test that continues after any error
                 }
               }
             });

@@ -17,7 +17,7 @@ import io.orcastrike.result.Verdict;
 import java.util.List;
 import java.util.Optional;
 
-/** Silences of the service, and silences that are not its fault. */
+/** Tests pauses in the responses, both those that the service causes and those that it does not. */
 class StallsTest extends Cases {
   @Case
   void reportsAFreezeOfTheServiceAlthoughTheDronesAreOftenLate(int drones) throws Exception {

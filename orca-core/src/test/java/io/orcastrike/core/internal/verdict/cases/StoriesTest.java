@@ -32,7 +32,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the limits of ordinary plans leave of the defaults. Each visit calls "home", then "pay". */
+/**
+ * Tests which default thresholds still apply beside the thresholds of typical plans. Each visit
+ * calls "home", then "pay".
+ */
 @Tag("slow")
 class StoriesTest extends Cases {
   private static final Threshold P95 = p95().below(ofMillis(500));

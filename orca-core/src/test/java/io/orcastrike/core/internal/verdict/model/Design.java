@@ -50,7 +50,7 @@ record Design(List<Load> loads, int drones, double timeout, double errors) {
   /**
    * A scenario.
    *
-   * @param catches whether it goes on after a failed step
+   * @param catches whether it continues after a failed step
    */
   record Journey(String name, List<Step> steps, Loop loop, boolean catches) {}
 

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
- * What holds up the modelled generator. Times are in seconds.
+ * A disturbance that delays the modelled generator. Times are in seconds.
  *
  * @param freezes pairs of times between which nothing runs
  * @param lateStarts the longest delay of an arrival

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * What goes wrong with the simulated target. Times are in seconds.
+ * A fault of the simulated target. Times are in seconds.
  *
- * @param step the only one that it strikes; empty for all
+ * @param step the only step that it affects; empty for all
  * @param amount see the types
  */
 record Fault(Type type, String step, double from, double to, double amount) {

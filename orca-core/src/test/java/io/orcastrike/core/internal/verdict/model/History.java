@@ -6,7 +6,7 @@ import io.orcastrike.core.internal.verdict.model.Design.Step;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** All that happened in a simulation. Times are in seconds. */
+/** The events of a simulation. Times are in seconds. */
 record History(List<Call> calls, List<Drop> drops, List<Pause> pauses) {
   enum Type {
     REQUEST,

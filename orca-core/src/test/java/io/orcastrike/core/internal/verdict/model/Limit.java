@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
 /**
  * One of the plan's own thresholds. Times are in seconds.
  *
- * @param load the workload of the scenario, and what a limit on a workload is about
+ * @param load the workload of the scenario, and the subject of a threshold on a workload
  * @param scenario empty for all
  * @param step empty unless the scope is a step
  * @param from 0 if it has no period

@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** A plan, a target and drones that are drawn from a seed, and what happens when they meet. */
+/** A plan, a target and drones generated from a seed, and the run that results. */
 public final class ModelRun {
   private final long seed;
   private final Design design;

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 
 /**
  * Applies docs/reference/verdict.md to a history, with none of Orca's code. Each rule is read both
- * mildly and harshly; a run on which the two differ is too close to a limit to have one right
+ * leniently and strictly; a run on which the two differ is too close to a limit to have one right
  * verdict.
  */
 final class Truth {
@@ -682,7 +682,7 @@ final class Truth {
     return !call.isWarmUp() && isRecorded(call);
   }
 
-  /** Of what is cut off, only iterations are counted. */
+  /** Iterations that are cut off are counted, but steps are not. */
   private static boolean isRecorded(Call call) {
     return call.type() == Type.ITERATION || call.result() != Result.CUT_OFF;
   }
