@@ -32,7 +32,7 @@ import javax.management.openmbean.CompositeData;
 
 /**
  * Runs Orca's command line, and writes an {@link Incident} to the file that the system property
- * {@code incident} names. CONTRIBUTING.md has the command.
+ * {@code incident} names. The README of the recordings has the command.
  */
 public final class IncidentRecorder extends Observations {
   private final Map<String, Incident.Jvm> jvms = new LinkedHashMap<>();
