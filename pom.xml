@@ -11,7 +11,7 @@
   <packaging>pom</packaging>
 
   <name>Orca</name>
-  <description>Load tests in plain Java, on any number of machines, with one honest number</description>
+  <description>Orca is a library for writing load tests in plain Java and running them on one or many machines.</description>
   <url>${project.home}</url>
   <inceptionYear>2026</inceptionYear>
   <licenses>

@@ -13,7 +13,7 @@
   <artifactId>orca-benchmarks</artifactId>
 
   <name>Orca Benchmarks</name>
-  <description>Measurements of Orca itself, run by hand</description>
+  <description>Measures Orca's own performance and accuracy.</description>
 
   <properties>
     <module.name>io.orcastrike.benchmarks</module.name>

@@ -14,7 +14,7 @@
   <packaging>pom</packaging>
 
   <name>Orca Distribution</name>
-  <description>The command line as an installation: its launchers, its libraries and their licences</description>
+  <description>Packages the Orca command line with its launchers, libraries and licences.</description>
 
   <properties>
     <!-- The class path of the launcher. -->

@@ -13,7 +13,7 @@
   <artifactId>orca-api</artifactId>
 
   <name>Orca API</name>
-  <description>What the author of a load test imports: the JDK and nothing else</description>
+  <description>Defines the API for writing Orca load tests.</description>
 
   <properties>
     <module.name>io.orcastrike.api</module.name>

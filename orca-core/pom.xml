@@ -13,7 +13,7 @@
   <artifactId>orca-core</artifactId>
 
   <name>Orca Core</name>
-  <description>Leader, drone, measuring, in-process transport and the SPIs</description>
+  <description>Runs Orca load tests in one process or on many machines, and evaluates their results.</description>
 
   <properties>
     <module.name>io.orcastrike.core</module.name>

@@ -13,7 +13,7 @@
   <artifactId>orca-es-sink</artifactId>
 
   <name>Orca Elasticsearch Sink</name>
-  <description>Results of runs in Elasticsearch, and dashboards for Kibana</description>
+  <description>Sends load test results to Elasticsearch, and provides Kibana dashboards.</description>
 
   <properties>
     <module.name>io.orcastrike.elasticsearch</module.name>

@@ -13,7 +13,7 @@
   <artifactId>orca-maven-loader</artifactId>
 
   <name>Orca Maven Loader</name>
-  <description>Load tests by their Maven coordinates, with a private copy of Maven Resolver</description>
+  <description>Loads Orca load tests from Maven repositories by their coordinates.</description>
 
   <licenses>
     <license>

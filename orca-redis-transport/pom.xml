@@ -13,7 +13,7 @@
   <artifactId>orca-redis-transport</artifactId>
 
   <name>Orca Redis Transport</name>
-  <description>Messages between leader and drones over the channels of a Redis</description>
+  <description>Connects Orca's leader and drones through Redis pub/sub.</description>
 
   <properties>
     <module.name>io.orcastrike.redis</module.name>

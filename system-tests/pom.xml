@@ -14,7 +14,7 @@
   <packaging>pom</packaging>
 
   <name>Orca System Tests</name>
-  <description>Tests of whole runs, and the fixtures that all tests share</description>
+  <description>Contains the system tests and the shared test fixtures.</description>
 
   <modules>
     <module>fixtures</module>

@@ -9,7 +9,7 @@
   <version>1.0</version>
 
   <name>A project that uses Orca</name>
-  <description>Outside the build of Orca: it gets what was published and nothing else. Run by .ci/publish</description>
+  <description>A project outside the build that tests the published jars. It is run by .ci/publish.</description>
 
   <properties>
     <maven.compiler.release>21</maven.compiler.release>

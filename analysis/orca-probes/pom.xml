@@ -14,7 +14,7 @@
   <artifactId>orca-probes</artifactId>
 
   <name>Orca Probes</name>
-  <description>The target's own metrics and Flight Recorder events, beside the load</description>
+  <description>Finds out why a service is slow under load, from its JVM, metrics and database.</description>
 
   <properties>
     <module.name>io.orcastrike.probes</module.name>

@@ -14,7 +14,7 @@
   <artifactId>orca-report</artifactId>
 
   <name>Orca Report</name>
-  <description>What a run came to, as files and pages; what changed between runs; the search for the highest load</description>
+  <description>Writes load test reports, compares runs, and searches for the highest load that passes.</description>
 
   <properties>
     <module.name>io.orcastrike.report</module.name>

@@ -14,7 +14,7 @@
   <artifactId>orca-grpc</artifactId>
 
   <name>Orca gRPC</name>
-  <description>gRPC calls as steps, with the test's own stubs and gRPC version</description>
+  <description>Times gRPC calls in Orca load tests.</description>
 
   <properties>
     <module.name>io.orcastrike.grpc</module.name>

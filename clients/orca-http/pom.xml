@@ -14,7 +14,7 @@
   <artifactId>orca-http</artifactId>
 
   <name>Orca HTTP</name>
-  <description>HTTP steps for load tests: plain blocking code on virtual threads</description>
+  <description>Provides the HTTP client for Orca load tests.</description>
 
   <properties>
     <module.name>io.orcastrike.http</module.name>

@@ -14,7 +14,7 @@
   <artifactId>orca-http2</artifactId>
 
   <name>Orca HTTP/2</name>
-  <description>HTTP/2 and WebSocket frames for Orca's clients, with a private copy of Netty</description>
+  <description>Adds HTTP/2 and WebSocket framing to Orca's clients, using a relocated copy of Netty.</description>
 
   <properties>
     <module.name>io.orcastrike.http2</module.name>

@@ -14,7 +14,7 @@
   <artifactId>orca-native-tls</artifactId>
 
   <name>Orca native TLS</name>
-  <description>BoringSSL for Orca's HTTP client, which makes handshakes cheaper</description>
+  <description>Adds BoringSSL to Orca's HTTP client for faster TLS handshakes.</description>
 
   <properties>
     <module.name>io.orcastrike.nativetls</module.name>

@@ -14,7 +14,7 @@
   <artifactId>orca-websocket</artifactId>
 
   <name>Orca WebSocket</name>
-  <description>WebSocket and STOMP steps for load tests</description>
+  <description>Provides WebSocket and STOMP clients for Orca load tests.</description>
 
   <properties>
     <module.name>io.orcastrike.http.websocket</module.name>

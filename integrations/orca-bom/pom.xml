@@ -15,7 +15,7 @@
   <packaging>pom</packaging>
 
   <name>Orca BOM</name>
-  <description>The versions of Orca's libraries, to import: these and no others</description>
+  <description>Manages the versions of Orca's modules as a bill of materials.</description>
 
   <properties>
     <cyclonedx.skip>true</cyclonedx.skip>

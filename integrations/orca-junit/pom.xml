@@ -14,7 +14,7 @@
   <artifactId>orca-junit</artifactId>
 
   <name>Orca JUnit</name>
-  <description>Load tests as tests of JUnit</description>
+  <description>Runs Orca load tests as JUnit tests.</description>
 
   <properties>
     <module.name>io.orcastrike.junit</module.name>

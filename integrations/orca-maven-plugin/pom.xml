@@ -15,7 +15,7 @@
   <packaging>maven-plugin</packaging>
 
   <name>Orca Maven Plugin</name>
-  <description>The goals orca:run, orca:check and orca:lead</description>
+  <description>Runs Orca load tests from a Maven build.</description>
 
   <prerequisites>
     <maven>3.8</maven>

@@ -14,7 +14,7 @@
   <artifactId>orca-micrometer</artifactId>
 
   <name>Orca Micrometer</name>
-  <description>How a run goes, as meters of an application's registry</description>
+  <description>Publishes the metrics of a running load test to a Micrometer registry.</description>
 
   <properties>
     <module.name>io.orcastrike.micrometer</module.name>

@@ -14,7 +14,7 @@
   <artifactId>orca-otlp</artifactId>
 
   <name>Orca OTLP</name>
-  <description>The metrics of a run, exported to an OpenTelemetry collector</description>
+  <description>Exports the metrics of a load test to an OpenTelemetry collector.</description>
 
   <properties>
     <module.name>io.orcastrike.otlp</module.name>

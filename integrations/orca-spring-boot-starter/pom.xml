@@ -14,7 +14,7 @@
   <artifactId>orca-spring-boot-starter</artifactId>
 
   <name>Orca Spring Boot Starter</name>
-  <description>Runs load tests from a Spring Boot application</description>
+  <description>Runs Orca load tests from a Spring Boot application.</description>
 
   <properties>
     <module.name>io.orcastrike.spring</module.name>

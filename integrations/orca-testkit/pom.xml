@@ -14,7 +14,7 @@
   <artifactId>orca-testkit</artifactId>
 
   <name>Orca Testkit</name>
-  <description>Contracts for the SPIs, fakes and sample reports, for tests of tests and of extensions</description>
+  <description>Provides assertions, fakes and contract tests for Orca load tests and extensions.</description>
 
   <properties>
     <module.name>io.orcastrike.testkit</module.name>

@@ -13,7 +13,7 @@
   <artifactId>orca-command-line-tests</artifactId>
 
   <name>Orca System Tests: Command Line</name>
-  <description>Runs and swarms of processes, the documentation's examples, and the rules of the architecture</description>
+  <description>Tests the command line, the documentation's examples and the architecture rules.</description>
 
   <dependencies>
     <dependency>

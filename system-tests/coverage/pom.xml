@@ -14,7 +14,7 @@
   <packaging>pom</packaging>
 
   <name>Orca Coverage</name>
-  <description>One report of what all tests cover of the published modules</description>
+  <description>Aggregates the test coverage of the published modules.</description>
 
   <dependencies>
     <!-- These depend on all other published modules. -->

@@ -13,7 +13,7 @@
   <artifactId>orca-installation-tests</artifactId>
 
   <name>Orca System Tests: Installation</name>
-  <description>Tests of the files that bring Orca up on machines, in containers and in clusters</description>
+  <description>Tests the installation of Orca on machines, in containers and in clusters.</description>
 
   <properties>
     <!-- They run beside the tests of the command line, and both start whole swarms. -->

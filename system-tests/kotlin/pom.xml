@@ -13,7 +13,7 @@
   <artifactId>orca-kotlin-tests</artifactId>
 
   <name>Orca System Tests: Kotlin</name>
-  <description>The example in docs/guides/kotlin.md</description>
+  <description>Tests the example in docs/guides/kotlin.md.</description>
 
   <properties>
     <module.name>io.orcastrike.kotlin</module.name>

@@ -13,7 +13,7 @@
   <artifactId>orca-library-tests</artifactId>
 
   <name>Orca System Tests: Library</name>
-  <description>Whole runs and swarms in one process, started from Java</description>
+  <description>Tests whole runs and swarms that are started from Java.</description>
 
   <dependencies>
     <dependency>

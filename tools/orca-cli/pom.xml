@@ -14,7 +14,7 @@
   <artifactId>orca-cli</artifactId>
 
   <name>Orca CLI</name>
-  <description>The command line, and the only main()</description>
+  <description>Provides the orca command, which runs load tests from a terminal.</description>
 
   <properties>
     <module.name>io.orcastrike.cli</module.name>

@@ -14,7 +14,7 @@
   <artifactId>orca-import</artifactId>
 
   <name>Orca Import</name>
-  <description>Generates load tests from HAR files and curl commands</description>
+  <description>Generates Orca load tests from HAR files and curl commands.</description>
 
   <properties>
     <module.name>io.orcastrike.importer</module.name>

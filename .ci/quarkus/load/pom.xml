@@ -8,7 +8,7 @@
   <artifactId>load</artifactId>
   <version>1.0</version>
 
-  <description>The test that the Quarkus application loads by its coordinates. Run by .ci/publish</description>
+  <description>A load test that the Quarkus application loads by its coordinates. It is run by .ci/publish.</description>
 
   <properties>
     <maven.compiler.release>21</maven.compiler.release>

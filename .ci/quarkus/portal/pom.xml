@@ -8,7 +8,7 @@
   <artifactId>portal</artifactId>
   <version>1.0</version>
 
-  <description>A Quarkus application that leads a run. Run by .ci/publish</description>
+  <description>A Quarkus application that leads a run. It is run by .ci/publish.</description>
 
   <properties>
     <maven.compiler.release>21</maven.compiler.release>

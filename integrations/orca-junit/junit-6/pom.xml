@@ -14,7 +14,7 @@
   <artifactId>orca-junit-6</artifactId>
 
   <name>Orca under JUnit 6</name>
-  <description>The JUnit extension as it is built, run by another JUnit than it is compiled with</description>
+  <description>Tests the JUnit extension with JUnit 6.</description>
 
   <properties>
     <junit.version>${junit6.version}</junit.version>

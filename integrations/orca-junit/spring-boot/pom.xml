@@ -11,7 +11,7 @@
   <packaging>pom</packaging>
 
   <name>Orca under Spring Boot</name>
-  <description>The code of docs/guides/spring-boot.md</description>
+  <description>Tests the code of docs/guides/spring-boot.md.</description>
 
   <modules>
     <module>boot-3</module>
