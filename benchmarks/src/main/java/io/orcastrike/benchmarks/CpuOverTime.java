@@ -1,7 +1,6 @@
 package io.orcastrike.benchmarks;
 
 import io.orcastrike.result.Progress;
-import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.time.Duration;
 
@@ -41,7 +40,4 @@ final class CpuOverTime implements ResultSink {
   double microsPerSecond() {
     return 1e6 * (toCpu - fromCpu) / (toElapsed - fromElapsed);
   }
-
-  @Override
-  public void ended(RunReport report) {}
 }

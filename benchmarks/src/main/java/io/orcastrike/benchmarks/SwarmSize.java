@@ -78,9 +78,6 @@ public final class SwarmSize {
               progress.iterationTotals().started() / RecordedSeconds.VALUES));
     }
 
-    @Override
-    public void ended(RunReport report) {}
-
     String text(Size size, RunReport report) {
       if (samples.size() < 2) {
         return "%6s %6s  no figures: %s".formatted(size.drones(), size.series(), report.reasons());

@@ -299,7 +299,10 @@ public sealed interface Metric permits AbstractMetric {
       return with(selector().with(Selector.Scope.STEP, Optional.of(name)));
     }
 
-    /** Applies this metric to the requests of each name separately; the worst name counts. */
+    /**
+     * Applies this metric to the requests of each name separately; the worst name counts. A metric
+     * of times skips a name that only the logins of shared tokens have used.
+     */
     @CheckReturnValue
     public M eachRequest() {
       return with(selector().with(Selector.Scope.EACH_REQUEST, Optional.empty()));

@@ -14,7 +14,8 @@ public interface IntervalSink extends ResultSink {
 
   /**
    * Wraps any sink so that it is {@linkplain #isRequired required}. A sink that takes no intervals
-   * has nothing to check, and its delivery is complete once {@link #ended} has returned.
+   * has nothing to check, and its delivery is complete once {@link #ended} has returned. A failure
+   * in {@link #concluded} comes too late to count.
    */
   static IntervalSink required(ResultSink sink) {
     return new RequiredSink(sink);

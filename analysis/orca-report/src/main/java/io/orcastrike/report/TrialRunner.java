@@ -72,6 +72,11 @@ final class TrialRunner {
       throws TestNotFoundException, InterruptedException {
     files.begin(trials.size() + 1);
     Orca.Builder builder = runs.get();
+    if (builder.results().isPresent()) {
+      throw new IllegalArgumentException(
+          "a search writes a folder for each trial; remove results(...), and give the search a"
+              + " folder");
+    }
     builder.steady(load, settings.settle(), settings.journey().length(), settings.hold());
     builder.thresholds(settings.thresholds());
     if (files.isEnabled()) {

@@ -225,6 +225,16 @@ class EmbeddingTest {
   }
 
   @Test
+  void searchRejectsAStoreOfTheCaller() {
+    CapacityFinder finder =
+        CapacityFinder.of(() -> test(Duration.ofHours(1)).results(ResultFiles.in(folder)))
+            .thresholds(List.of(Metric.errorRate().below(0.5)))
+            .build();
+
+    assertThatThrownBy(finder::find).hasMessageContaining("remove results(...)");
+  }
+
+  @Test
   void searchReportsSinkThatFailedInATrial() throws Exception {
     CapacityFinder.Listener stopper =
         new CapacityFinder.Listener() {

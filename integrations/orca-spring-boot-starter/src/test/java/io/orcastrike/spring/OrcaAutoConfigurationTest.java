@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -236,5 +237,18 @@ class OrcaAutoConfigurationTest {
     assertThat(descriptions)
         .containsKeys("orca.redis", "orca.maven.allow")
         .allSatisfy((name, description) -> assertThat(description).as(name).endsWith("."));
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void reportsAMisspelledKeyWithoutItsValue(CapturedOutput output) {
+    SpringApplication starting = new SpringApplication(OrcaAutoConfiguration.class);
+    starting.setWebApplicationType(WebApplicationType.NONE);
+    starting.setRegisterShutdownHook(false);
+
+    assertThatThrownBy(() -> starting.run("--orca.redis-pasword=hunter2"))
+        .hasStackTraceContaining("left unbound");
+
+    assertThat(output.getAll()).contains("orca.redis-pasword").doesNotContain("hunter2");
   }
 }

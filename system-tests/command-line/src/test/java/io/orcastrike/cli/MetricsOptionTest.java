@@ -54,7 +54,7 @@ class MetricsOptionTest {
   @Tag("machine")
   void demoScrapesItsPool() throws Exception {
     TestConsole console = new TestConsole().in(folder).onSystemClock();
-    console.run("demo", "--pool=1", "--rate=70", "--duration=2s", "--out=out");
+    console.run("demo", "--pool=1", "--rate=14", "--duration=2s", "--out=out");
     assertThat(result().get("targetSeries").findValuesAsText("description"))
         .contains("waiting for a connection from shop-db (size 1)");
     assertThat(result().at("/info/targets")).hasSize(1);

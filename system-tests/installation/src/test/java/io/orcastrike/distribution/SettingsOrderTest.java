@@ -179,9 +179,9 @@ class SettingsOrderTest {
     assertThat(result.at("/info/plan").asText()).isEqualTo(start.name());
     for (Setting setting : SETTINGS) {
       if (!setting.field().isEmpty() && !setting.ignoredBy().contains(start)) {
-        assertThat(result.at(setting.field()).asText())
+        assertThat(result.at(setting.field()).asInt())
             .as(setting.option())
-            .isEqualTo(expected.apply(setting).replace("s", ""));
+            .isEqualTo(Integer.parseInt(expected.apply(setting).replace("s", "")));
       }
     }
     return result;

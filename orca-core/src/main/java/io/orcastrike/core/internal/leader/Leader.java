@@ -251,7 +251,7 @@ public final class Leader {
       isTornDown = true;
       state = RunState.FINISHING;
       probes.close();
-      test.awaitSetUp(control.beginWait(Stage.PROBES))
+      test.awaitSetUp(control.beginWait(Stage.SET_UP))
           .ifPresent(text -> reports.warn(Fault.Topic.TEST, text));
       test.tearDown(control.beginWait(Stage.TEAR_DOWN))
           .ifPresent(text -> reports.warn(Fault.Topic.TEST, text));

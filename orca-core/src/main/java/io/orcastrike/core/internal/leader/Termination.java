@@ -19,6 +19,7 @@ public final class Termination {
     ITERATIONS(1_000, 0),
     DRONES(3_500, 1_000),
     PROBES(4_000, 200),
+    SET_UP(4_000, 200),
     TEAR_DOWN(5_500, 1_000),
     SINKS(6_000, 500);
 

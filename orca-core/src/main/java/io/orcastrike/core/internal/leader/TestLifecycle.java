@@ -182,7 +182,7 @@ public final class TestLifecycle {
             || TimeLimit.await(setUpThread::join, MAX_AFTER_INTERRUPT, stopped)
                 == TimeLimit.Outcome.DONE
         ? Optional.empty()
-        : Optional.of("setUp ignored its interrupt, and was still running when tearDown began");
+        : Optional.of("setUp was interrupted, but was still running when tearDown began");
   }
 
   /** Copies the map. Rejects a null map, key or value. */

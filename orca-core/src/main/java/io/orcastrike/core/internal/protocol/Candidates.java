@@ -162,9 +162,8 @@ final class Candidates {
   private void replace(String name) {
     all.values().removeIf(each -> each.name().equals(name) && !each.isOurs());
     stream()
-        .filter(Candidate::isIdle)
+        .filter(each -> each.isIdle() && !each.is(State.DISMISSED))
         .findFirst()
-        .filter(each -> each.is(State.INVITED))
         .ifPresent(each -> each.moveTo(State.UNINVITED));
   }
 

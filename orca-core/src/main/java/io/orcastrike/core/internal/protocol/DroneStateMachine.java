@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * {@link DroneSession}.
  *
  * <p>Whatever a leader, a test or the transport does, a run holds the drone for at most {@link
- * ProtocolTiming#hold} before its {@code setUp}, as long again before its start (plus {@link
+ * ProtocolTiming#maxHold} before its {@code setUp}, as long again before its start (plus {@link
  * ProtocolTiming#unanswered} if the drone has just confirmed one), and {@link
  * ProtocolTiming#overrun} after its latest end. Threads of the test then get {@link
  * ProtocolTiming#prepare} to end, after which the drone is unfit.

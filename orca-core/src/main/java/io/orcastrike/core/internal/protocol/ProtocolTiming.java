@@ -112,8 +112,8 @@ public record ProtocolTiming(
 
   /**
    * Returns a copy with the durations scaled by a factor. Snapshots still cover whole seconds, and
-   * a test's code keeps its time to prepare. {@code late} stays at least one second, which a
-   * machine needs when many processes start at once.
+   * a test's code keeps its time to prepare. {@code maxLateStart} stays at least one second, which
+   * a machine needs when many processes start at once.
    */
   public ProtocolTiming scaled(double factor) {
     UnaryOperator<Duration> scale =

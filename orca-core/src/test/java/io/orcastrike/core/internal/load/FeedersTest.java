@@ -229,8 +229,8 @@ class FeedersTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> sharing(rows(119).once(), iterations(20), HUNDRED))
         .withMessage(
-            "workload \"load 1\" and those before it need 120 rows of feeder \"rows\", but it has"
-                + " 119; add rows");
+            "too few rows of feeder \"rows\" for workload \"load 1\": it has 119, and the workloads"
+                + " before it take 20");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> sharing(rows(20).untilUsedUp(), iterations(20), HUNDRED));
   }

@@ -54,12 +54,12 @@ public final class ShopTest implements LoadTest {
 
   @Override
   public Plan plan(Parameters parameters) {
-    double rate = parameters.number("rate", 100);
+    double rate = parameters.number("rate", 20);
     Duration duration = parameters.duration("duration", ofSeconds(20));
     Duration ramp = parameters.duration("ramp", duration.dividedBy(4));
     // A shopper thinks 1.2 times on average. This leaves each 0.4 s for the shop's answers.
     double staySeconds = 1.2 * thinkTime(parameters).toMillis() / 1_000 + 0.4;
-    int maxInFlight = parameters.integer("maxInFlight", (int) Math.max(60, rate * staySeconds));
+    int maxInFlight = parameters.integer("maxInFlight", (int) Math.max(30, rate * staySeconds));
     Plan.Builder plan = Plan.named("shop");
     String target = parameters.text("target", "");
     if (!target.isEmpty()) { // otherwise each run starts its own shop on a free port
@@ -79,7 +79,7 @@ public final class ShopTest implements LoadTest {
       plan.load("back office", users(2).hold(duration).pacing(ofMillis(250)))
           .scenario("export", this::export);
     }
-    return plan.threshold(p95().below(ofMillis(150)))
+    return plan.threshold(p95().below(ofMillis(500)))
         .threshold(checkRate("has items").above(0.99))
         .threshold(errorRate().below(0.05).over(ofSeconds(5)).abort())
         .build();

@@ -24,7 +24,7 @@ class ShopPlanTest {
 
     assertThat(((ArrivalRate) shoppers.profile()).stages())
         .containsExactly(
-            new Stage(100, Duration.ofSeconds(5)), new Stage(100, Duration.ofSeconds(15)));
+            new Stage(20, Duration.ofSeconds(5)), new Stage(20, Duration.ofSeconds(15)));
     assertThat(shoppers.scenarios()).extracting(WeightedScenario::weight).containsExactly(8, 2);
   }
 
@@ -45,7 +45,7 @@ class ShopPlanTest {
     assertThat(plan(Map.of()).thresholds())
         .map(Object::toString)
         .containsExactly(
-            "p95 < 150 ms", "checkRate(has items) > 99%", "errorRate < 5% over 5 s or abort");
+            "p95 < 500 ms", "checkRate(has items) > 99%", "errorRate < 5% over 5 s or abort");
   }
 
   @Test

@@ -53,7 +53,7 @@ class ShopRunTest {
                 "stallAt", "3s"));
 
     assertThat(report).hasVerdict(Verdict.FAILED).isBalanced().hasNoErrors();
-    assertThat(report).hasThreshold("p95 < 150 ms", State.FAILED);
+    assertThat(report).hasThreshold("p95 < 500 ms", State.FAILED);
     assertThat(report).scenario("browse").p95().isGreaterThan(ofMillis(250));
     assertThat(report).scenario("browse").p99().isGreaterThan(ofMillis(1_500));
     assertThat(report).scenario("browse").step(Stats.WAITING).p99().isGreaterThan(ofMillis(1_000));

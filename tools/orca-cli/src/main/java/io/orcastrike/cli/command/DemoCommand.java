@@ -77,7 +77,7 @@ public final class DemoCommand implements Callable<Integer> {
               + " most of the run.")
   private @Nullable Integer pool;
 
-  @Option(names = "--rate", paramLabel = "PER-SECOND", description = "Shoppers; 100 by default.")
+  @Option(names = "--rate", paramLabel = "PER-SECOND", description = "Shoppers; 20 by default.")
   private @Nullable String rate;
 
   @Option(names = "--duration", paramLabel = "TIME", description = "Load duration; default 20s.")
@@ -126,8 +126,8 @@ public final class DemoCommand implements Callable<Integer> {
           "--pool must be at least 1, was " + size, "orca demo --pool 2");
     }
     behaviour.put("pool", Integer.toString(size));
-    // Two connections then serve about 70 of the 100 shoppers per second.
-    behaviour.put("latency", "12ms");
+    // Two connections then serve about 14 of the 20 shoppers per second.
+    behaviour.put("latency", "60ms");
     Behaviour limited;
     try {
       limited = Behaviour.of(Parameters.of(behaviour));

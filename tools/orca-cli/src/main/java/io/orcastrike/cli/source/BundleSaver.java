@@ -3,7 +3,6 @@ package io.orcastrike.cli.source;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.result.RunInfo;
-import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +21,4 @@ public record BundleSaver(InlineBundle jar, Function<String, Path> folder) imple
     Path place = PrivateFolder.makeIn(folder.apply(info.runId()));
     Files.write(place.resolve(PrivateFolder.TEST), jar.content());
   }
-
-  @Override
-  public void ended(RunReport report) {}
 }

@@ -1,7 +1,6 @@
 package io.orcastrike.cli.terminal;
 
 import io.orcastrike.report.internal.text.TerminalText;
-import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 
 /** Prints why a run has no quorum yet: which drones refuse it, and which are busy. */
@@ -21,7 +20,4 @@ public record QuorumPrinter(Screen screen) implements ResultSink {
   public void waiting(String runId, String reason) {
     screen.line(TerminalText.harmless("still waiting: " + reason));
   }
-
-  @Override
-  public void ended(RunReport report) {}
 }
