@@ -773,6 +773,8 @@
         <module>samples</module>
         <module>system-tests</module>
         <module>benchmarks</module>
+        <module>benchmarks/costs</module>
+        <module>benchmarks/diagnosis</module>
       </modules>
     </profile>
 

@@ -14,15 +14,14 @@
   <packaging>pom</packaging>
 
   <name>Orca Samples</name>
-  <description>Load tests to read and to start from</description>
+  <description>Example load tests and extensions to read and to start from.</description>
 
   <modules>
-    <module>costs</module>
     <module>custom-sink</module>
     <module>custom-transport</module>
-    <module>diagnosis</module>
     <module>echo</module>
     <module>embedded-leader</module>
+    <module>leaks</module>
     <module>messaging</module>
     <module>orders</module>
     <module>shop</module>

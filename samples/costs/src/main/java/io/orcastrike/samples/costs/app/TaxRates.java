@@ -1,5 +1,0 @@
-package io.orcastrike.samples.costs.app;
-
-import org.springframework.data.jpa.repository.JpaRepository;
-
-interface TaxRates extends JpaRepository<TaxRate, Integer> {}

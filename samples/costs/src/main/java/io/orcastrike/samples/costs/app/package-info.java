@@ -1,5 +1,0 @@
-/** A store with JPA, a cache and a downstream service. */
-@NullMarked
-package io.orcastrike.samples.costs.app;
-
-import org.jspecify.annotations.NullMarked;

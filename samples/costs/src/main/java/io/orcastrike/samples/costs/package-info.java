@@ -1,5 +1,0 @@
-/** The load test of a Spring Boot application in which a change can be planted. */
-@NullMarked
-package io.orcastrike.samples.costs;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The application's own code, whose methods a finding should name. */
-@NullMarked
-package io.orcastrike.samples.diagnosis.app;
-
-import org.jspecify.annotations.NullMarked;

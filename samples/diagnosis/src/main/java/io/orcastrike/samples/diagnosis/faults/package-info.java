@@ -1,5 +1,0 @@
-/** Plays a library: the faults, and stand-ins for what surrounds the application. */
-@NullMarked
-package io.orcastrike.samples.diagnosis.faults;
-
-import org.jspecify.annotations.NullMarked;
