@@ -13,7 +13,7 @@
   <artifactId>orca-sample-echo</artifactId>
 
   <name>Orca Sample: Echo</name>
-  <description>The smallest load test</description>
+  <description>An example load test that calls a server over a plain TCP socket.</description>
 
   <properties>
     <module.name>io.orcastrike.sample.echo</module.name>

@@ -1,4 +1,4 @@
-/** The smallest load test: says a sentence to a server and requires it back. */
+/** A load test over a plain TCP socket, which sends a sentence and expects it back. */
 @NullMarked
 package io.orcastrike.samples.echo;
 
