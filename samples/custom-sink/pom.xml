@@ -13,7 +13,7 @@
   <artifactId>orca-sample-custom-sink</artifactId>
 
   <name>Orca Sample: Custom Sink</name>
-  <description>A sink that tells a chat what a run came to</description>
+  <description>An example sink that posts the result of a run to a chat.</description>
 
   <properties>
     <module.name>io.orcastrike.sample.chat</module.name>

@@ -13,7 +13,7 @@
   <artifactId>orca-sample-custom-transport</artifactId>
 
   <name>Orca Sample: Custom Transport</name>
-  <description>Messages between leader and drones over any broker that speaks JMS</description>
+  <description>An example transport that connects leader and drones through a JMS broker.</description>
 
   <properties>
     <module.name>io.orcastrike.sample.jms</module.name>

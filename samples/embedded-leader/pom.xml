@@ -17,7 +17,7 @@
   <version>0.1.0-SNAPSHOT</version>
 
   <name>Orca Sample: Embedded Leader</name>
-  <description>A Spring Boot application that leads runs</description>
+  <description>An example Spring Boot application that starts, watches and stops load tests.</description>
 
   <properties>
     <java.version>21</java.version>

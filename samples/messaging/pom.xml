@@ -13,7 +13,7 @@
   <artifactId>orca-sample-messaging</artifactId>
 
   <name>Orca Sample: Messaging</name>
-  <description>An order's end-to-end time through Kafka, and over JMS</description>
+  <description>Example load tests that measure how long an order takes through Kafka and JMS.</description>
 
   <properties>
     <module.name>io.orcastrike.sample.messaging</module.name>

@@ -13,7 +13,7 @@
   <artifactId>orca-sample-orders</artifactId>
 
   <name>Orca Sample: Orders</name>
-  <description>An order service on PostgreSQL, and a load test that finds lost and duplicated orders</description>
+  <description>An example order service on PostgreSQL, and a load test that finds lost and duplicated orders.</description>
 
   <properties>
     <module.name>io.orcastrike.sample.orders</module.name>

@@ -13,7 +13,7 @@
   <artifactId>orca-sample-shop</artifactId>
 
   <name>Orca Sample: Shop</name>
-  <description>A shop with browsing and checkout: the load test of the demo</description>
+  <description>An example shop and its load test, which the demo runs.</description>
 
   <properties>
     <module.name>io.orcastrike.sample.shop</module.name>
