@@ -15,9 +15,9 @@ import java.util.function.Supplier;
  *
  * <p>The scenarios of a workload that declare the same feeder share its rows. Each workload starts
  * at the first row, unless rows must be unique: with {@link #once}, {@link #untilUsedUp} or {@link
- * #perUser}, each workload gets the rows after those of the workloads before it in the plan. That
- * is an error if the number of rows that a workload needs is unknown, as with looping users who
- * take a row in every iteration.
+ * #perUser} without {@link #random}, each workload gets the rows after those of the workloads
+ * before it in the plan. That is an error if the number of rows that a workload needs is unknown,
+ * as with looping users who take a row in every iteration.
  *
  * <p>Immutable.
  *

@@ -89,12 +89,12 @@ final class Feeders {
               throw new IllegalArgumentException(
                   String.format(
                       Locale.ROOT,
-                      "workload \"%s\" and those before it need %,d rows of %s, but it has %,d; add"
-                          + " rows",
-                      workload.name(),
-                      end,
+                      "too few rows of %s for workload \"%s\": it has %,d, and the workloads before"
+                          + " it take %,d",
                       feeder,
-                      of.all.size()));
+                      workload.name(),
+                      of.all.size(),
+                      of.first));
             }
             taken.put(feeder, end);
           }
