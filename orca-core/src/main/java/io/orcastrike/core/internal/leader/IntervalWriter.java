@@ -1,9 +1,7 @@
 package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.core.internal.metrics.DroneIntervalMerger;
-import io.orcastrike.core.internal.metrics.DroneStatsBuilder;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
-import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.core.internal.metrics.Parallel;
 import io.orcastrike.core.internal.metrics.SwarmIntervalBuilder;
 import io.orcastrike.core.internal.protocol.Codec;
@@ -13,7 +11,6 @@ import io.orcastrike.core.internal.protocol.SnapshotSplitter;
 import io.orcastrike.core.internal.protocol.TeamMember;
 import io.orcastrike.result.Interval;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Writes the intervals of each drone and of the whole team.
@@ -69,27 +66,10 @@ final class IntervalWriter {
     TeamMember member = team.get(drone);
     // Encode in parallel now; the calls below reuse the cached bytes.
     Parallel.forEach(interval.series(), interval.memoryBytes(), each -> each.times().encoded());
-    List<MetricsSnapshot> divided = parts.of(figures(interval));
+    List<MetricsSnapshot> divided = parts.of(interval);
     for (int i = 0; i < divided.size(); i++) {
       boolean closes = i == divided.size() - 1;
       log.record(new JournalEntry.DroneMetrics(member, drone, number, divided.get(i), closes));
     }
-  }
-
-  /** Keeps only what sinks receive. Others can read the file, so it has no text from the target. */
-  private static MetricsSnapshot figures(MetricsSnapshot interval) {
-    MetricsSnapshot.DroneStats drone =
-        DroneStatsBuilder.builder(interval.drone())
-            .departures(Map.of())
-            .looped(List.of())
-            .mergedNames(List.of())
-            .build();
-    return MetricsSnapshotBuilder.builder()
-        .from(interval.from())
-        .to(interval.to())
-        .workloads(interval.workloads())
-        .series(interval.series())
-        .drone(drone)
-        .build();
   }
 }

@@ -45,17 +45,13 @@ public final class ConnectionAggregator {
     return List.copyOf(sums.keySet()).stream().map(sums::remove).toList();
   }
 
-  List<Connections> sums() {
-    return List.copyOf(sums.values());
-  }
-
   /** Returns the results without their means. */
   List<ConnectionResult> results() {
     return results(scenario -> Duration.ZERO);
   }
 
   List<ConnectionResult> results(Function<String, Duration> loadTimeOfScenario) {
-    return sums().stream()
+    return sums.values().stream()
         .collect(Collectors.groupingBy(each -> List.of(each.scenario(), each.event().protocol())))
         .values()
         .stream()

@@ -42,20 +42,6 @@ public final class ErrorAggregator {
         .toList();
   }
 
-  /** Returns the groups in snapshot form. */
-  List<MetricsSnapshot.Failures> failures() {
-    return groups.values().stream()
-        .map(
-            group ->
-                new MetricsSnapshot.Failures(
-                    group.key(),
-                    group.count(),
-                    group.samples(),
-                    group.response(),
-                    group.examples()))
-        .toList();
-  }
-
   private static ErrorGroup join(ErrorGroup a, ErrorGroup b) {
     List<String> samples = new ArrayList<>(a.samples());
     for (String sample : b.samples()) {

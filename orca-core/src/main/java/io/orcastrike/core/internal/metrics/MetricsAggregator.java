@@ -154,32 +154,17 @@ public final class MetricsAggregator {
     return sums.series();
   }
 
-  /** Returns all that this holds, as a snapshot of those seconds. */
-  MetricsSnapshot snapshot(int from, int to, long inFlight) {
+  /**
+   * Returns the iteration counts and the series, as a snapshot of those seconds. The rest is left
+   * out, since it may have text from the target.
+   */
+  MetricsSnapshot snapshot(int from, int to, MetricsSnapshot.DroneStats drone) {
     return MetricsSnapshotBuilder.builder()
         .from(from)
         .to(to)
         .workloads(sums.loads())
         .series(series(key -> true))
-        .checks(List.copyOf(checks.values()))
-        .counters(
-            counters.entrySet().stream()
-                .map(counter -> new MetricsSnapshot.Counter(counter.getKey(), counter.getValue()))
-                .toList())
-        .distributions(
-            values.entrySet().stream()
-                .map(
-                    value ->
-                        new MetricsSnapshot.CustomDistribution(
-                            value.getKey(),
-                            shares.contains(value.getKey()),
-                            value.getValue().build()))
-                .toList())
-        .connections(connections.sums())
-        .redirects(redirects.sums())
-        .errors(errors.failures())
-        .slowest(slow.slowest())
-        .drone(MetricsSnapshot.DroneStats.inFlight(inFlight))
+        .drone(drone)
         .build();
   }
 

@@ -200,7 +200,12 @@ public record MetricsSnapshot(
       List<String> looped,
       List<String> mergedNames) {
     /** Nothing known. */
-    public static final DroneStats UNKNOWN = inFlight(0);
+    public static final DroneStats UNKNOWN =
+        DroneStatsBuilder.builder()
+            .lag(Distribution.EMPTY)
+            .wakeUpLag(Distribution.EMPTY)
+            .health(DroneHealthData.UNKNOWN)
+            .build();
 
     /** Copies the collections. */
     public DroneStats {
@@ -211,16 +216,6 @@ public record MetricsSnapshot(
       looped = looped.stream().distinct().toList();
       mergedNames = List.copyOf(mergedNames);
     }
-
-    /** Returns stats with only the in-flight count. */
-    static DroneStats inFlight(long count) {
-      return DroneStatsBuilder.builder()
-          .lag(Distribution.EMPTY)
-          .wakeUpLag(Distribution.EMPTY)
-          .health(DroneHealthData.UNKNOWN)
-          .inFlight(count)
-          .build();
-    }
   }
 
   /** Returns a copy whose slowest iterations are attributed to a drone. */
@@ -230,11 +225,6 @@ public record MetricsSnapshot(
             .<SlowIteration>map(each -> SlowIterationData.toBuilder(each).drone(drone).build())
             .toList();
     return MetricsSnapshotBuilder.builder(this).slowest(its).build();
-  }
-
-  /** Returns a copy with other drone stats. */
-  MetricsSnapshot withDrone(DroneStats other) {
-    return MetricsSnapshotBuilder.builder(this).drone(other).build();
   }
 
   /**

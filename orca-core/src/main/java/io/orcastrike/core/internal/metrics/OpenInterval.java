@@ -3,6 +3,8 @@ package io.orcastrike.core.internal.metrics;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.internal.DroneHealthData;
+import java.util.List;
+import java.util.Map;
 
 /** The interval of one drone that is being filled. */
 final class OpenInterval {
@@ -51,15 +53,21 @@ final class OpenInterval {
     return number;
   }
 
-  /** Returns what is in it, and begins the next. */
+  /**
+   * Returns what sinks receive of it, and begins the next. Others can read the file of intervals,
+   * so it has no text from the target.
+   */
   MetricsSnapshot take() {
     MetricsSnapshot.DroneStats generator =
         DroneStatsBuilder.builder(last)
             .lag(lag.build())
             .wakeUpLag(wakeUpLag.build())
             .health(worst)
+            .departures(Map.of())
+            .looped(List.of())
+            .mergedNames(List.of())
             .build();
-    MetricsSnapshot taken = counts.snapshot(from, to, 0).withDrone(generator);
+    MetricsSnapshot taken = counts.snapshot(from, to, generator);
     counts = new MetricsAggregator();
     lag = new DistributionBuilder();
     wakeUpLag = new DistributionBuilder();

@@ -39,7 +39,7 @@ public final class RedirectAggregator {
     return taken;
   }
 
-  List<Redirects> sums() {
+  private List<Redirects> sums() {
     List<Redirects> sums = new ArrayList<>();
     counts.forEach(
         (key, count) -> {

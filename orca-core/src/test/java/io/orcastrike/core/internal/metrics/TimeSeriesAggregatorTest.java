@@ -66,7 +66,8 @@ class TimeSeriesAggregatorTest {
         pay.record(value);
       }
       if (random.nextInt(20) == 0) {
-        counts.add(counts(CARD, second).snapshot(second, second + 1, 0));
+        counts.add(
+            counts(CARD, second).snapshot(second, second + 1, MetricsSnapshot.DroneStats.UNKNOWN));
         card.record(second);
       }
       timeSeries.add(second, counts);
