@@ -1,12 +1,12 @@
 package io.orcastrike.core.internal.metrics;
 
+import io.orcastrike.core.internal.bundle.Sha256;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.IterationTotalsBuilder;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -53,12 +53,7 @@ public final class CountAggregator {
   }
 
   private String digest() {
-    MessageDigest digest;
-    try {
-      digest = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available", e);
-    }
+    MessageDigest digest = Sha256.digest();
     series.values().stream()
         .sorted(Comparator.comparing(SeriesCount::key, SeriesAggregator.ORDER))
         .forEach(count -> digest.update(line(count)));

@@ -179,7 +179,8 @@ public final class MetricsAggregator {
     return errors.groups();
   }
 
-  List<SlowIteration> slowest() {
+  /** Returns the slowest iterations of each scenario, the slowest first. */
+  public List<SlowIteration> slowest() {
     return slow.slowest();
   }
 

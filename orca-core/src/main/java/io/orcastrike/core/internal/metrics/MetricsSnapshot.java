@@ -289,50 +289,37 @@ public record MetricsSnapshot(
 
   /** Splits this into two snapshots of the same seconds. The second has the drone stats. */
   public List<MetricsSnapshot> halves() {
-    return List.of(
-        MetricsSnapshotBuilder.builder()
-            .from(from)
-            .to(to)
-            .workloads(first(workloads))
-            .series(first(series))
-            .longest(first(longest))
-            .unfinished(first(unfinished))
-            .journeys(first(journeys))
-            .checks(first(checks))
-            .connections(first(connections))
-            .redirects(first(redirects))
-            .counters(first(counters))
-            .distributions(first(distributions))
-            .errors(first(errors))
-            .slowest(first(slowest))
-            .writes(first(writes))
-            .drone(DroneStats.UNKNOWN)
-            .build(),
-        MetricsSnapshotBuilder.builder()
-            .from(from)
-            .to(to)
-            .workloads(second(workloads))
-            .series(second(series))
-            .longest(second(longest))
-            .unfinished(second(unfinished))
-            .journeys(second(journeys))
-            .checks(second(checks))
-            .connections(second(connections))
-            .redirects(second(redirects))
-            .counters(second(counters))
-            .distributions(second(distributions))
-            .errors(second(errors))
-            .slowest(second(slowest))
-            .writes(second(writes))
-            .drone(drone)
-            .build());
+    return List.of(half(Half.FIRST, DroneStats.UNKNOWN), half(Half.SECOND, drone));
   }
 
-  private static <T> List<T> first(List<T> list) {
-    return list.subList(0, list.size() / 2);
+  private MetricsSnapshot half(Half half, DroneStats stats) {
+    return MetricsSnapshotBuilder.builder()
+        .from(from)
+        .to(to)
+        .workloads(half.of(workloads))
+        .series(half.of(series))
+        .longest(half.of(longest))
+        .unfinished(half.of(unfinished))
+        .journeys(half.of(journeys))
+        .checks(half.of(checks))
+        .connections(half.of(connections))
+        .redirects(half.of(redirects))
+        .counters(half.of(counters))
+        .distributions(half.of(distributions))
+        .errors(half.of(errors))
+        .slowest(half.of(slowest))
+        .writes(half.of(writes))
+        .drone(stats)
+        .build();
   }
 
-  private static <T> List<T> second(List<T> list) {
-    return list.subList(list.size() / 2, list.size());
+  private enum Half {
+    FIRST,
+    SECOND;
+
+    <T> List<T> of(List<T> list) {
+      int middle = list.size() / 2;
+      return this == FIRST ? list.subList(0, middle) : list.subList(middle, list.size());
+    }
   }
 }

@@ -1,8 +1,5 @@
 package io.orcastrike.core.internal.metrics;
 
-import io.orcastrike.result.CheckResult;
-import io.orcastrike.result.CustomValues;
-import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.IterationTotals;
@@ -200,29 +197,9 @@ public final class RunAggregator {
         });
   }
 
-  /** Returns the check results. */
-  public List<CheckResult> checks() {
-    return whole.checks();
-  }
-
   /** Returns the custom counters. */
   public Map<String, Long> counters() {
     return Map.copyOf(whole.counters());
-  }
-
-  /** Returns the custom distributions. */
-  public Map<String, CustomValues> distributions() {
-    return whole.distributions();
-  }
-
-  /** Returns the errors, most frequent first. */
-  public List<ErrorGroup> errorGroups() {
-    return whole.errors();
-  }
-
-  /** Returns the slowest iterations of each scenario, the slowest first. */
-  public List<SlowIteration> slowest() {
-    return whole.slowest();
   }
 
   /** Returns the slowest traced iterations of each scenario, the slowest first. */

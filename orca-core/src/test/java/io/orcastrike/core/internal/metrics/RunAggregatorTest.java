@@ -125,7 +125,7 @@ class RunAggregatorTest {
     aggregation.add(0, untraced.build(), true);
     aggregation.add(1, traced.build(), true);
 
-    assertThat(aggregation.slowest())
+    assertThat(aggregation.whole().slowest())
         .extracting(SlowIteration::number)
         .containsExactly(107L, 106L, 105L, 104L, 103L);
     assertThat(aggregation.slowestTraced())
@@ -235,8 +235,8 @@ class RunAggregatorTest {
     IntStream.rangeClosed(0, MetricLimits.MAX_NAMES).forEach(i -> snapshot.share("hit " + i, 1, 2));
     aggregation.add(0, snapshot.value("size", 70).build(), true);
 
-    assertThat(aggregation.distributions().get("hit 0").isShare()).isTrue();
-    assertThat(aggregation.distributions().get(Stats.OTHER).isShare()).isFalse();
+    assertThat(aggregation.whole().distributions().get("hit 0").isShare()).isTrue();
+    assertThat(aggregation.whole().distributions().get(Stats.OTHER).isShare()).isFalse();
   }
 
   private static SeriesKey step(String name) {
