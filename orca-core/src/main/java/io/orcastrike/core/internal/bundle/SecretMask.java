@@ -145,8 +145,8 @@ public final class SecretMask implements UnaryOperator<String> {
     return current.search.mask(text);
   }
 
-  /** A client decodes a URL's login before it sends it. */
-  private static Stream<String> withDecoded(String credential) {
+  /** Returns a credential as written, and as a client sends it: without percent-encoding. */
+  public static Stream<String> withDecoded(String credential) {
     try {
       return Stream.of(credential, URLDecoder.decode(credential.replace("+", "%2B"), UTF_8));
     } catch (IllegalArgumentException e) {

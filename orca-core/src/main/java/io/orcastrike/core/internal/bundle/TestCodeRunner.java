@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.bundle;
 
+import io.orcastrike.api.Iteration;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.core.internal.net.TimeLimit;
@@ -13,7 +14,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Runs test code on its own thread, with the test's class loader and a timeout. */
@@ -55,12 +55,13 @@ public final class TestCodeRunner {
   }
 
   /** Runs code on the current thread, with the test's class loader as context class loader. */
-  public static <T> T here(ClassLoader tests, Supplier<T> call) {
+  public static <T, E extends Exception> T here(ClassLoader tests, Iteration.Factory<T, E> call)
+      throws E {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
     thread.setContextClassLoader(tests);
     try {
-      return call.get();
+      return call.create();
     } finally {
       thread.setContextClassLoader(before);
     }

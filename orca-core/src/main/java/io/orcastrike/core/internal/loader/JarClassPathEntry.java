@@ -11,7 +11,6 @@ import java.net.URLStreamHandler;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.CodeSigner;
-import java.util.Enumeration;
 import java.util.function.Consumer;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
@@ -63,12 +62,7 @@ final class JarClassPathEntry implements ClassPathEntry {
 
   @Override
   public void forEachName(Consumer<String> action) {
-    for (Enumeration<JarEntry> all = jar.entries(); all.hasMoreElements(); ) {
-      JarEntry entry = all.nextElement();
-      if (!entry.isDirectory()) {
-        action.accept(entry.getName());
-      }
-    }
+    jar.stream().filter(entry -> !entry.isDirectory()).map(JarEntry::getName).forEach(action);
   }
 
   @Override

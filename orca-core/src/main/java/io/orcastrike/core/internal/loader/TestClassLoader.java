@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.Enumeration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.jar.Attributes;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -179,19 +180,15 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
         : ((content[6] & 0xff) << 8 | (content[7] & 0xff)) - VERSIONS_BEFORE_JAVA;
   }
 
-  @Nullable Package definedPackage(String name) {
-    return getDefinedPackage(name);
-  }
-
   void makePackage(String name, TestPackages.ManifestInfo titles, @Nullable URL sealedBy) {
     definePackage(
         name,
-        titles.specification(),
-        titles.specificationVersion(),
-        titles.specificationVendor(),
-        titles.implementation(),
-        titles.implementationVersion(),
-        titles.implementationVendor(),
+        titles.get(Attributes.Name.SPECIFICATION_TITLE),
+        titles.get(Attributes.Name.SPECIFICATION_VERSION),
+        titles.get(Attributes.Name.SPECIFICATION_VENDOR),
+        titles.get(Attributes.Name.IMPLEMENTATION_TITLE),
+        titles.get(Attributes.Name.IMPLEMENTATION_VERSION),
+        titles.get(Attributes.Name.IMPLEMENTATION_VENDOR),
         sealedBy);
   }
 

@@ -121,13 +121,11 @@ public record TestFiles(
     try (TestClassPath entries = openClassPath()) {
       var scanner = new TestClassScanner(entries, compiled, host);
       if (className.isPresent()) {
-        TestClassLoader loader = new TestClassLoader(entries, compiled, main.toUri().toURL(), host);
-        try {
+        try (TestClassLoader loader =
+            new TestClassLoader(entries, compiled, main.toUri().toURL(), host)) {
           requireSupported(entries, scanner, loader);
           new TestInstantiator(this, address, loader, scanner).requireClass();
           return List.of(address);
-        } finally {
-          loader.close();
         }
       }
       return scanner.offered().stream().map(test -> addressOf(test, address)).toList();

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.loader;
 
 import io.orcastrike.api.LoadTest;
+import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -36,14 +37,7 @@ final class TestInstantiator {
 
   LoadTest make() throws TestNotFoundException, IOException {
     Class<?> found = requireClass();
-    Thread thread = Thread.currentThread();
-    ClassLoader before = thread.getContextClassLoader();
-    thread.setContextClassLoader(loader);
-    try {
-      return make(found);
-    } finally {
-      thread.setContextClassLoader(before);
-    }
+    return TestCodeRunner.here(loader, () -> make(found));
   }
 
   private LoadTest make(Class<?> found) throws TestNotFoundException {

@@ -18,15 +18,17 @@ final class TestPackages {
   private final TestClassLoader loader;
   private final Map<ClassPathEntry, Optional<Manifest>> manifests = new ConcurrentHashMap<>();
 
-  /** A package's manifest attributes. */
-  record ManifestInfo(
-      @Nullable String specification,
-      @Nullable String specificationVersion,
-      @Nullable String specificationVendor,
-      @Nullable String implementation,
-      @Nullable String implementationVersion,
-      @Nullable String implementationVendor,
-      boolean isSealed) {}
+  /** A package's own manifest attributes, and the main ones that it inherits. */
+  record ManifestInfo(Attributes own, Attributes main) {
+    @Nullable String get(Attributes.Name name) {
+      String value = own.getValue(name);
+      return value == null ? main.getValue(name) : value;
+    }
+
+    boolean isSealed() {
+      return "true".equalsIgnoreCase(get(Attributes.Name.SEALED));
+    }
+  }
 
   TestPackages(TestClassLoader loader) {
     this.loader = loader;
@@ -43,14 +45,14 @@ final class TestPackages {
       return;
     }
     String name = className.substring(0, dot);
-    Package known = loader.definedPackage(name);
+    Package known = loader.getDefinedPackage(name);
     if (known == null) {
       ManifestInfo titles = titles(name, from);
       try {
         loader.makePackage(name, titles, titles.isSealed() ? from.location() : null);
         return;
       } catch (IllegalArgumentException e) {
-        known = loader.definedPackage(name); // another thread won
+        known = loader.getDefinedPackage(name); // another thread won
       }
     }
     if (known != null
@@ -72,18 +74,6 @@ final class TestPackages {
         manifest
             .map(known -> known.getAttributes(name.replace('.', '/') + "/"))
             .orElseGet(Attributes::new);
-    return new ManifestInfo(
-        value(own, main, Attributes.Name.SPECIFICATION_TITLE),
-        value(own, main, Attributes.Name.SPECIFICATION_VERSION),
-        value(own, main, Attributes.Name.SPECIFICATION_VENDOR),
-        value(own, main, Attributes.Name.IMPLEMENTATION_TITLE),
-        value(own, main, Attributes.Name.IMPLEMENTATION_VERSION),
-        value(own, main, Attributes.Name.IMPLEMENTATION_VENDOR),
-        "true".equalsIgnoreCase(value(own, main, Attributes.Name.SEALED)));
-  }
-
-  private static @Nullable String value(Attributes own, Attributes main, Attributes.Name name) {
-    String value = own.getValue(name);
-    return value == null ? main.getValue(name) : value;
+    return new ManifestInfo(own, main);
   }
 }

@@ -1,9 +1,8 @@
 package io.orcastrike.core.internal.plugin;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import java.net.URLDecoder;
+import io.orcastrike.core.internal.bundle.SecretMask;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -35,7 +34,7 @@ final class AddressMask implements UnaryOperator<String> {
     String alternatives =
         words(HARMLESS.matcher(address).replaceAll(" "))
             .filter(word -> !visible.contains(word))
-            .flatMap(word -> Stream.of(word, decoded(word)))
+            .flatMap(SecretMask::withDecoded)
             .sorted(Comparator.comparingInt(String::length).reversed())
             .map(Pattern::quote)
             .collect(joining("|"));
@@ -49,14 +48,6 @@ final class AddressMask implements UnaryOperator<String> {
 
   private static Stream<String> words(String text) {
     return WORD.matcher(text).results().map(MatchResult::group);
-  }
-
-  private static String decoded(String word) {
-    try {
-      return URLDecoder.decode(word.replace("+", "%2B"), UTF_8);
-    } catch (IllegalArgumentException e) {
-      return word; // it is not percent-encoded
-    }
   }
 
   @Override

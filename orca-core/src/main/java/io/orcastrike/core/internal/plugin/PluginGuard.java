@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.plugin;
 
 import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.core.internal.bundle.MaskedException;
+import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.result.Delivery;
 import io.orcastrike.spi.IntervalSink;
 import io.orcastrike.spi.Provider;
@@ -98,14 +99,7 @@ final class PluginGuard {
   }
 
   private <T> T inContext(Callable<T> call) throws Exception {
-    Thread thread = Thread.currentThread();
-    ClassLoader before = thread.getContextClassLoader();
-    thread.setContextClassLoader(provider.getClass().getClassLoader());
-    try {
-      return call.call();
-    } finally {
-      thread.setContextClassLoader(before);
-    }
+    return TestCodeRunner.here(provider.getClass().getClassLoader(), call::call);
   }
 
   /** Returns the exception, or a masked one of a type that callers treat in the same way. */
