@@ -106,7 +106,7 @@ final class MessageLimits {
       names.requireScenario(check.scenario());
       text("check name", check.name(), MAX_NAME_LENGTH);
       count("check count", check.passed(), check.failed());
-      part("checks of failed requests", check.failedWithRequest(), check.failed());
+      upTo("checks of failed requests", check.failedWithRequest(), check.failed());
     }
     for (MetricsSnapshot.Connections connections : snapshot.connections()) {
       names.requireScenario(connections.scenario());
@@ -129,12 +129,11 @@ final class MessageLimits {
   /** Ranges must not overlap within a message, which bounds the work of merging it. */
   private void check(List<Writes> parts, long latestSecond) {
     Map<String, Long> ends = new HashMap<>();
-    for (Writes part : parts) {
-      names.requireLedger(part.ledger());
-      int second = part.second();
-      rule(second >= 0 && second <= latestSecond, "second of a write", latestSecond, second);
-      String key = part.kind() + " " + part.ledger();
-      for (Writes.Range range : part.ranges()) {
+    for (Writes writes : parts) {
+      names.requireLedger(writes.ledger());
+      upTo("second of a write", writes.second(), latestSecond);
+      String key = writes.kind() + " " + writes.ledger();
+      for (Writes.Range range : writes.ranges()) {
         if (range.from() < ends.getOrDefault(key, 0L) || range.to() <= range.from()) {
           throw new IllegalArgumentException("ranges of writes must be ascending, was " + range);
         }
@@ -159,17 +158,17 @@ final class MessageLimits {
     text("step name", series.key().parent(), MAX_NAME_LENGTH);
     long count = series.count();
     count("series count", count);
-    part("duringLoad", series.duringLoad(), count);
-    part("afterLoad", series.afterLoad(), count - series.duringLoad());
-    part("timeouts", series.timeouts(), count);
-    part("statuses", series.statuses().size(), SeriesStats.MAX_STATUSES + 1);
+    upTo("duringLoad", series.duringLoad(), count);
+    upTo("afterLoad", series.afterLoad(), count - series.duringLoad());
+    upTo("timeouts", series.timeouts(), count);
+    upTo("statuses", series.statuses().size(), SeriesStats.MAX_STATUSES + 1);
     series.statuses().keySet().forEach(status -> text("status", status, MAX_NAME_LENGTH));
-    series.statuses().values().forEach(times -> part("status count", times, count));
-    part("status count", series.statuses().values().stream().reduce(0L, Long::sum), count);
+    series.statuses().values().forEach(times -> upTo("status count", times, count));
+    upTo("status count", series.statuses().values().stream().reduce(0L, Long::sum), count);
     sum("bytes", series.sentBytes(), series.receivedBytes());
     totalTime("pausedMicros", series.pausedMicros(), count);
-    part("waits", series.waits(), count);
-    part("sharedLogins", series.sharedLogins(), count);
+    upTo("waits", series.waits(), count);
+    upTo("sharedLogins", series.sharedLogins(), count);
     totalTime("triggerMicros", series.triggerMicros(), series.waits());
     if (series.key().isIteration() || series.key().kind() == SeriesKey.Kind.UNTIMED) {
       text("step name", series.key().step(), 0);
@@ -182,11 +181,11 @@ final class MessageLimits {
 
   /** Checks the sum of some times, none of which is longer than the run so far. */
   private void totalTime(String what, long micros, long count) {
-    part(what, micros, (long) Math.min(MAX_SUM * 100.0, count * (latestNanos / 1e3)));
+    upTo(what, micros, (long) Math.min(MAX_SUM * 100.0, count * (latestNanos / 1e3)));
   }
 
-  private static void part(String what, long part, long all) {
-    rule(part >= 0 && part <= all, what, all, part);
+  private static void upTo(String what, long value, long max) {
+    rule(value >= 0 && value <= max, what, max, value);
   }
 
   private void check(MetricsSnapshot.Redirects redirects) {
@@ -199,15 +198,14 @@ final class MessageLimits {
   private void check(Unfinished unfinished) {
     names.requireScenario(unfinished.workload(), unfinished.scenario());
     count("unfinished iterations", unfinished.stuck(), unfinished.interrupted());
-    part("looping iterations", unfinished.looping(), unfinished.interrupted());
-    part("iterations with answers", unfinished.withAnswers(), unfinished.interrupted());
+    upTo("looping iterations", unfinished.looping(), unfinished.interrupted());
+    upTo("iterations with answers", unfinished.withAnswers(), unfinished.interrupted());
     totalTime("interruptedMicros", unfinished.interruptedMicros(), unfinished.interrupted());
   }
 
   private void check(MetricsSnapshot.Journey journey) {
     names.requireScenario(journey.workload(), journey.scenario());
-    int steps = journey.steps().size();
-    rule(steps <= StepOrder.MAX_PLACES, "steps of a journey", StepOrder.MAX_PLACES, steps);
+    upTo("steps of a journey", journey.steps().size(), StepOrder.MAX_PLACES);
     for (StepOrder.NestedStep place : journey.steps()) {
       text("step name", place.parent(), MAX_NAME_LENGTH);
       text("step name", place.step(), MAX_NAME_LENGTH);
@@ -220,16 +218,11 @@ final class MessageLimits {
     text("step name", key.step(), MAX_NAME_LENGTH);
     text("error type", key.type(), MAX_TEXT_LENGTH);
     text("error location", key.place(), MAX_TEXT_LENGTH);
-    rule(failures.samples().size() <= FEW, "error sample count", FEW, failures.samples().size());
+    upTo("error sample count", failures.samples().size(), FEW);
     failures.samples().forEach(sample -> text("error message", sample, MAX_TEXT_LENGTH));
     text("response", failures.response(), MAX_TEXT_LENGTH);
     count("errors", failures.count());
-    int examples = failures.examples().size();
-    rule(
-        examples <= ErrorGroupData.MAX_EXAMPLES,
-        "error examples",
-        ErrorGroupData.MAX_EXAMPLES,
-        examples);
+    upTo("error examples", failures.examples().size(), ErrorGroupData.MAX_EXAMPLES);
     failures.examples().forEach(example -> check(example, key.scenario()));
   }
 
@@ -262,7 +255,7 @@ final class MessageLimits {
     longest("delay", generator.wakeUpLag());
     micros("oldestMicros", generator.oldestMicros());
     count("iterations in flight", generator.inFlight(), generator.users());
-    part("merged names", generator.mergedNames().size(), MetricLimits.MAX_EXAMPLES);
+    upTo("merged names", generator.mergedNames().size(), MetricLimits.MAX_EXAMPLES);
     generator.mergedNames().forEach(name -> text("merged name", name, MAX_NAME_LENGTH));
     generator.departures().forEach(this::check);
     generator.looped().forEach(names::requireScenario);
@@ -289,10 +282,10 @@ final class MessageLimits {
 
   private void check(Message.FinalReport last) {
     text("failure message", last.failure(), MAX_TEXT_LENGTH);
-    rule(last.warnings().size() <= FEW, "warnings", FEW, last.warnings().size());
-    rule(last.unsent().size() <= FEW, "unsent steps", FEW, last.unsent().size());
+    upTo("warnings", last.warnings().size(), FEW);
+    upTo("unsent steps", last.unsent().size(), FEW);
     last.unsent().forEach(step -> text("step name", step, MAX_NAME_LENGTH));
-    rule(last.targets().size() <= FEW, "targets", FEW, last.targets().size());
+    upTo("targets", last.targets().size(), FEW);
     last.targets().forEach(target -> text("target", target, MAX_NAME_LENGTH));
     last.machineBusy().ifPresent(it -> rule(it >= 0 && it <= 1, "machineBusy", 1, it));
     check(last.sums());
@@ -330,7 +323,7 @@ final class MessageLimits {
 
   private void count(String what, long... counts) {
     for (long count : counts) {
-      rule(count >= 0 && count <= MAX_COUNTED - counted, what, MAX_COUNTED - counted, count);
+      upTo(what, count, MAX_COUNTED - counted);
       counted += count;
     }
   }
@@ -338,12 +331,12 @@ final class MessageLimits {
   /** Checks values that grow throughout the run. */
   private static void sum(String what, long... sums) {
     for (long sum : sums) {
-      rule(sum >= 0 && sum <= MAX_SUM, what, MAX_SUM, sum);
+      upTo(what, sum, MAX_SUM);
     }
   }
 
   private static void text(String what, String text, int longest) {
-    rule(text.length() <= longest, "length of " + what, longest, text.length());
+    upTo("length of " + what, text.length(), longest);
   }
 
   private static void rule(boolean condition, String what, Number max, Number was) {

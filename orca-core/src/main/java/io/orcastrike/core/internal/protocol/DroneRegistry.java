@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -158,21 +157,15 @@ final class DroneRegistry {
             .formatted(attempts, attempts == 1 ? "attempt" : "attempts")
         + (silent.isEmpty()
             ? "; a machine or the transport may be overloaded"
-            : named(silent)
-                .map(peer -> peer.name)
-                .collect(joining(", ", "; no response from ", "")))
+            : "; no response from " + names(silent))
         + refusals();
   }
 
   /** Says who is ready, who is not, and why. */
   String describe(int min, ClockReading now) {
-    StringBuilder text = new StringBuilder();
     List<RegisteredDrone> ready = ready(now);
-    text.append(ready.size()).append(" of ").append(min).append(" drones joined");
-    if (!ready.isEmpty()) {
-      text.append(named(ready).map(peer -> peer.name).collect(joining(", ", " (", ")")));
-    }
-    return text + refusals();
+    String joined = ready.isEmpty() ? "" : " (" + names(ready) + ")";
+    return "%s of %s drones joined%s%s".formatted(ready.size(), min, joined, refusals());
   }
 
   /** Gives each reason once. A drone that has restarted may have refused several times. */
@@ -192,7 +185,7 @@ final class DroneRegistry {
         .collect(joining());
   }
 
-  private static Stream<RegisteredDrone> named(List<RegisteredDrone> all) {
-    return all.stream().limit(MAX_NAMED);
+  private static String names(List<RegisteredDrone> drones) {
+    return Obstacles.listed(drones.stream().map(peer -> peer.name).toList());
   }
 }

@@ -13,10 +13,6 @@ final class EnvelopeFactory {
     this.process = process;
   }
 
-  String process() {
-    return process;
-  }
-
   /** Wraps a message with the next sequence number. */
   Envelope wrap(Message message, String run, String leader, ClockReading now) {
     return new Envelope(

@@ -9,6 +9,7 @@ import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
@@ -42,15 +43,7 @@ public final class JournalFile implements AutoCloseable {
    * @throws IOException if the file exists, or cannot be made or locked
    */
   public static JournalFile create(Path file) throws IOException {
-    FileChannel channel =
-        FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-    try {
-      lock(channel, file);
-      return new JournalFile(channel, file);
-    } catch (IOException e) {
-      channel.close();
-      throw e;
-    }
+    return openLocked(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
   }
 
   /**
@@ -59,7 +52,11 @@ public final class JournalFile implements AutoCloseable {
    * @throws IOException if there is no such file, or it is in use by a running leader
    */
   public static JournalFile open(Path file) throws IOException {
-    FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
+    return openLocked(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
+  }
+
+  private static JournalFile openLocked(Path file, OpenOption... options) throws IOException {
+    FileChannel channel = FileChannel.open(file, options);
     try {
       lock(channel, file);
       return new JournalFile(channel, file);

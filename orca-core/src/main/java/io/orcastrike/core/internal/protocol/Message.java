@@ -44,7 +44,6 @@ public sealed interface Message {
     /** Makes the version and the summary safe to keep and to show. */
     public RollCall {
       version = Status.printable(version);
-      run = run == null ? null : run.printable();
     }
   }
 
@@ -58,8 +57,7 @@ public sealed interface Message {
       implements Message {
     /** Makes what a hostile drone sends safe to keep and to show. */
     public Runs {
-      holder = holder == null ? null : holder.printable();
-      waiting = waiting.stream().limit(AnnouncedRuns.MAX_RUNS).map(RunSummary::printable).toList();
+      waiting = waiting.stream().limit(AnnouncedRuns.MAX_RUNS).toList();
     }
   }
 

@@ -14,6 +14,14 @@ import io.orcastrike.core.loader.InlineAddress;
  * @param waitedNanos since its first roll call
  */
 public record RunSummary(String id, String test, String owner, int quorum, long waitedNanos) {
+  /** Makes its values short, and safe to show. */
+  public RunSummary {
+    id = Message.Status.printable(id);
+    test = Message.Status.printable(test);
+    owner = Message.Status.printable(owner);
+    waitedNanos = Math.clamp(waitedNanos, 0, Message.Status.MAX_NANOS);
+  }
+
   /** Describes a leader's run, without a password in the address of its test. */
   static RunSummary of(LeaderSettings settings, long waitedNanos) {
     String address = settings.invitation().test();
@@ -24,15 +32,5 @@ public record RunSummary(String id, String test, String owner, int quorum, long 
         settings.owner().orElse(""),
         settings.invitation().min(),
         waitedNanos);
-  }
-
-  /** Returns a copy that is short, and safe to show. */
-  RunSummary printable() {
-    return new RunSummary(
-        Message.Status.printable(id),
-        Message.Status.printable(test),
-        Message.Status.printable(owner),
-        quorum,
-        Math.clamp(waitedNanos, 0, Message.Status.MAX_NANOS));
   }
 }
