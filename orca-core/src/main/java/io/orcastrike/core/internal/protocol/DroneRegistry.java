@@ -79,7 +79,7 @@ final class DroneRegistry {
   }
 
   private boolean isFresh(RegisteredDrone peer, ClockReading now) {
-    return now.nanos() - peer.seenAt <= joinValidity.toNanos();
+    return peer.silentNanos(now) <= joinValidity.toNanos();
   }
 
   /** Registers a ready drone, or refuses it if its plan differs. */
@@ -116,13 +116,13 @@ final class DroneRegistry {
 
   /** Leaves a drone out until it is heard of again. */
   void exclude(RegisteredDrone peer, ClockReading now) {
-    peer.seenAt = now.nanos() - joinValidity.toNanos() - 1;
+    peer.silentSince(now.nanos() - joinValidity.toNanos() - 1);
   }
 
   /** Returns the drones that can be chosen for a team, in order. */
   List<RegisteredDrone> ready(ClockReading now) {
     return peers.values().stream()
-        .filter(peer -> peer.refusal == null)
+        .filter(peer -> peer.refusal() == null)
         .filter(peer -> isFresh(peer, now))
         .sorted(BY_NAME)
         .toList();
@@ -134,7 +134,7 @@ final class DroneRegistry {
    * @param everyone how many drones exist; 0: unknown
    */
   boolean isQuorumUnreachable(int everyone, int min) {
-    long refused = peers.values().stream().filter(peer -> peer.refusal != null).count();
+    long refused = peers.values().stream().filter(peer -> peer.refusal() != null).count();
     return everyone > 0 && everyone - refused < min;
   }
 
@@ -151,7 +151,7 @@ final class DroneRegistry {
   String unconfirmed(int attempts, ClockReading now) {
     List<RegisteredDrone> silent =
         peers.values().stream()
-            .filter(peer -> peer.refusal == null && !isFresh(peer, now))
+            .filter(peer -> peer.refusal() == null && !isFresh(peer, now))
             .toList();
     return "enough drones joined, but the start was not confirmed in time (%s %s)"
             .formatted(attempts, attempts == 1 ? "attempt" : "attempts")
@@ -172,8 +172,8 @@ final class DroneRegistry {
   private String refusals() {
     Map<String, Set<String>> namesByReason = new LinkedHashMap<>();
     for (RegisteredDrone peer : peers.values()) {
-      if (peer.refusal != null) {
-        namesByReason.computeIfAbsent(peer.refusal, first -> new TreeSet<>()).add(peer.name);
+      if (peer.refusal() != null) {
+        namesByReason.computeIfAbsent(peer.refusal(), first -> new TreeSet<>()).add(peer.name);
       }
     }
     return namesByReason.entrySet().stream()

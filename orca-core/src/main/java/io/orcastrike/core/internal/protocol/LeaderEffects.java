@@ -58,8 +58,8 @@ final class LeaderEffects {
    */
   void answer(Header to, @Nullable RegisteredDrone peer, Membership need, ClockReading now) {
     Membership view = peer == null || peer.view() == Membership.WELCOME ? need : peer.view();
-    String why = peer == null ? "" : Objects.requireNonNullElse(peer.refusal, "");
-    long next = peer == null ? 1 : peer.nextBatch;
+    String why = peer == null ? "" : Objects.requireNonNullElse(peer.refusal(), "");
+    long next = peer == null ? 1 : peer.nextBatch();
     sendTo(
         to.sender(), new Message.Acknowledgement(view, why, to.number(), to.sentAt(), next), now);
   }

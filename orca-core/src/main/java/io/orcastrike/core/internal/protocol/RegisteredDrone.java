@@ -34,12 +34,12 @@ final class RegisteredDrone {
   private long confirmedT0;
   private boolean takesBatches = true;
   private boolean hasGap;
-  @Nullable String refusal;
-  long nextBatch = 1;
-  long seenAt;
-  int missedHeartbeats;
-  long elapsedNanos;
-  List<String> finishedWorkloads = List.of();
+  private @Nullable String refusal;
+  private long nextBatch = 1;
+  private long seenAt;
+  private int missedHeartbeats;
+  private long elapsedNanos;
+  private List<String> finishedWorkloads = List.of();
 
   RegisteredDrone(TeamMember member, @Nullable String refusal, long seenAt) {
     this.process = member.process();
@@ -65,6 +65,21 @@ final class RegisteredDrone {
   void see(ClockReading now) {
     seenAt = now.nanos();
     missedHeartbeats = 0;
+  }
+
+  /** Treats it as silent since a time, until its next sign of life. */
+  void silentSince(long nanos) {
+    seenAt = nanos;
+  }
+
+  /** Returns the nanoseconds since its last sign of life. */
+  long silentNanos(ClockReading now) {
+    return now.nanos() - seenAt;
+  }
+
+  /** Counts a heartbeat that did not come, and returns how many in a row are missing. */
+  int missHeartbeat() {
+    return ++missedHeartbeats;
   }
 
   /** Records what a heartbeat reports. */
@@ -123,6 +138,22 @@ final class RegisteredDrone {
       case REFUSED, EXPELLED -> Message.Membership.REFUSED;
       case LOST -> Message.Membership.PUT_OUT;
     };
+  }
+
+  @Nullable String refusal() {
+    return refusal;
+  }
+
+  long nextBatch() {
+    return nextBatch;
+  }
+
+  long elapsedNanos() {
+    return elapsedNanos;
+  }
+
+  List<String> finishedWorkloads() {
+    return finishedWorkloads;
   }
 
   boolean hasConfirmed(long t0) {

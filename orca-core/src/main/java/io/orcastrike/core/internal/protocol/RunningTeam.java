@@ -143,8 +143,8 @@ final class RunningTeam {
     long heartbeat = timing.heartbeat().toNanos();
     echoCountsFrom = from.sentAt() + (hasBacklog ? BACKLOG_PATIENCE * heartbeat : heartbeat / 2);
     for (RegisteredDrone drone : team.undone()) {
-      if (++drone.missedHeartbeats > timing.lostAfterHeartbeats()) {
-        lose(drone, "no heartbeat for %s s".formatted(seconds(now.nanos() - drone.seenAt)), now);
+      if (drone.missHeartbeat() > timing.lostAfterHeartbeats()) {
+        lose(drone, "no heartbeat for %s s".formatted(seconds(drone.silentNanos(now))), now);
       }
     }
     return true;

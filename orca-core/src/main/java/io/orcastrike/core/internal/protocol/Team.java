@@ -62,8 +62,8 @@ final class Team {
     List<RegisteredDrone> running = undone();
     return running.stream()
         .limit(1)
-        .flatMap(first -> first.finishedWorkloads.stream())
-        .filter(name -> running.stream().allMatch(peer -> peer.finishedWorkloads.contains(name)))
+        .flatMap(first -> first.finishedWorkloads().stream())
+        .filter(name -> running.stream().allMatch(peer -> peer.finishedWorkloads().contains(name)))
         .toList();
   }
 
@@ -79,8 +79,8 @@ final class Team {
   long elapsed(long byLeader, ClockReading now) {
     long elapsed = byLeader;
     for (RegisteredDrone peer : peers) {
-      if (peer.elapsedNanos > 0) {
-        elapsed = Math.max(elapsed, peer.elapsedNanos + now.nanos() - peer.seenAt);
+      if (peer.elapsedNanos() > 0) {
+        elapsed = Math.max(elapsed, peer.elapsedNanos() + peer.silentNanos(now));
       }
     }
     return elapsed;

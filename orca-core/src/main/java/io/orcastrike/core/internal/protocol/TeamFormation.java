@@ -79,7 +79,7 @@ final class TeamFormation {
   /** Invites the drones that have answered, if they could make the quorum. */
   void handleStatus(Header from, Message.Status status, ClockReading now) {
     RegisteredDrone drone = registry.find(from.sender());
-    if (drone != null && drone.refusal != null) {
+    if (drone != null && drone.refusal() != null) {
       return;
     }
     if (drone != null && drone.isNewMessage(from) && !status.run().equals(settings.run())) {
@@ -175,7 +175,7 @@ final class TeamFormation {
    * @param replace whether to invite another drone
    */
   void noteRefusal(RegisteredDrone drone, RefusalKind kind, boolean replace, ClockReading now) {
-    String refusal = drone.refusal;
+    String refusal = drone.refusal();
     if (refusal == null || drone.isLost()) {
       return;
     }
