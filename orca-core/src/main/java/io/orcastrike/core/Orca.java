@@ -6,7 +6,6 @@ import io.orcastrike.api.ParameterException;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.ParameterNames;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.config.LossPolicy;
@@ -15,14 +14,10 @@ import io.orcastrike.core.config.SwarmInfo;
 import io.orcastrike.core.internal.bundle.Planning;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
 import io.orcastrike.core.internal.leader.DroneQuery;
-import io.orcastrike.core.internal.load.LoadDescription;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.PlanPart;
-import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.SteadyLoad;
-import io.orcastrike.core.internal.loader.DescribedTests;
 import io.orcastrike.core.internal.loader.MinimumVersion;
-import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.core.internal.protocol.RunSettings;
 import io.orcastrike.core.internal.protocol.RunSettingsBuilder;
 import io.orcastrike.core.internal.text.TraceLinks;
@@ -49,9 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -63,9 +56,6 @@ import java.util.stream.Stream;
  * run at once.
  */
 public final class Orca {
-  private static final Duration DESCRIBE_TIMEOUT = Duration.ofSeconds(30);
-  private static final DescribedTests DESCRIBED = new DescribedTests();
-
   private Orca() {}
 
   /**
@@ -128,7 +118,7 @@ public final class Orca {
    */
   @Experimental
   public static void closeDescribedTests() {
-    DESCRIBED.clear();
+    TestDescriber.closeKeptTests();
   }
 
   /**
@@ -555,68 +545,7 @@ public final class Orca {
      */
     @Experimental
     public TestDescription describe() throws TestNotFoundException {
-      return describe(DESCRIBE_TIMEOUT);
-    }
-
-    TestDescription describe(Duration timeout) throws TestNotFoundException {
-      TestBundle found = loader.find(test);
-      Builder asked = copy(); // the thread may outlive this call
-      long deadline = Clock.system().nanos() + timeout.toNanos();
-      try {
-        return TimeLimit.call(
-            Thread.ofPlatform().name("orca-describe").daemon(),
-            timeout,
-            () -> {
-              try (found) {
-                PlanOverrides overrides = asked.settings(found).overrides();
-                return DESCRIBED.use(
-                    found,
-                    asked.parameters,
-                    asked.secrets,
-                    () -> Clock.system().nanos() - deadline >= 0,
-                    (loaded, given) -> description(found.address(), loaded, given, overrides));
-              }
-            });
-      } catch (ExecutionException e) {
-        switch (e.getCause()) {
-          case TestNotFoundException cause -> throw cause;
-          case RuntimeException cause -> throw cause;
-          case Error cause -> throw cause;
-          case null, default ->
-              throw new IllegalStateException(
-                  "cannot describe %s: %s".formatted(test, e.getCause()), e.getCause());
-        }
-      } catch (TimeoutException e) {
-        throw new IllegalStateException(
-            "cannot describe %s: its constructor and plan did not return within %s; move slow work to setUp or prepare"
-                .formatted(test, Formats.duration(timeout)));
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new IllegalStateException("interrupted while describing " + test, e);
-      }
-    }
-
-    private static TestDescription description(
-        String address, LoadedBundle loaded, Parameters given, PlanOverrides overrides) {
-      try {
-        RunPlan run =
-            Planning.plan(loaded, given, plan -> RunPlan.of(plan, overrides, loaded.classLoader()));
-        var summary =
-            new TestDescription.PlanSummary(
-                run.plan().name(), LoadDescription.of(run), run.duration());
-        return new TestDescription(
-            address,
-            Planning.asked(given),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.of(summary));
-      } catch (ParameterException e) {
-        if (e.missing().isEmpty() && e.missingSecret().isEmpty()) {
-          throw e;
-        }
-        return new TestDescription(
-            address, Planning.asked(given), e.missing(), e.missingSecret(), Optional.empty());
-      }
+      return TestDescriber.describe(this, TestDescriber.TIMEOUT);
     }
 
     /**

@@ -164,7 +164,7 @@ class TestDescriptionTest {
               }
             });
 
-    assertThatThrownBy(() -> test.describe(Duration.ofMillis(50)))
+    assertThatThrownBy(() -> TestDescriber.describe(test, Duration.ofMillis(50)))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("its constructor and plan did not return within 50 ms");
     assertThat(interrupted.await(30, TimeUnit.SECONDS)).isTrue();

@@ -67,7 +67,7 @@ class EmbeddableTest {
           "core.internal.loader.ClosedLoaders.WATCHED",
           "core.internal.loader.ClosedLoaders.tolerated",
           // Reuses the class loaders of described tests, since many can never be unloaded.
-          "core.Orca.DESCRIBED",
+          "core.TestDescriber.DESCRIBED",
           // A freeze stops the whole JVM.
           "core.internal.time.FreezeProofClock.LAST",
           // A file lock belongs to the whole process.
