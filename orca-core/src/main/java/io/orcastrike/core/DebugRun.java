@@ -1,6 +1,5 @@
 package io.orcastrike.core;
 
-import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Metric;
@@ -269,7 +268,7 @@ public record DebugRun(
   /** Returns how long the last arrival may stay, or the first user. */
   private static Duration room(Schedule schedule) {
     Duration grace = Duration.ofNanos(schedule.grace().period());
-    return schedule.profile() instanceof ArrivalRate ? grace : schedule.duration().plus(grace);
+    return schedule.hasArrivals() ? grace : schedule.duration().plus(grace);
   }
 
   /** Warns of failed steps that did not fail the iteration. */
@@ -284,13 +283,12 @@ public record DebugRun(
   /** Warns if the last arrivals cannot finish the journey, or if no user can. */
   private static Optional<String> tooLong(
       ScenarioResult result, Schedule schedule, boolean wasCutOff) {
-    boolean hasArrivals = schedule.profile() instanceof ArrivalRate;
     Duration room = room(schedule);
     if (result.length().compareTo(room) <= 0) {
       return Optional.empty();
     }
     String text =
-        hasArrivals
+        schedule.hasArrivals()
             ? "scenario \"%s\" takes %s, longer than the grace period of %s: the last arrivals will"
                 + " be interrupted; set a longer grace"
             : "scenario \"%s\" takes %s, longer than the %s of load and grace period: no user will"
@@ -371,7 +369,7 @@ public record DebugRun(
       List<String> tokens = iteration.tokens();
       ScenarioResult result =
           new ScenarioResult(
-              schedule.workload().name(),
+              schedule.name(),
               scenario.name(),
               duration,
               failure.map(thrown -> mask.exception(thrown, tokens)),

@@ -1,6 +1,5 @@
 package io.orcastrike.core;
 
-import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.ParameterException;
 import io.orcastrike.api.Users;
@@ -102,7 +101,7 @@ record EarlierIteration(RunReport run, String workload, long number) {
   }
 
   Schedule schedule(RunPlan plan) {
-    List<String> names = plan.schedules().stream().map(each -> each.workload().name()).toList();
+    List<String> names = plan.schedules().stream().map(Schedule::name).toList();
     if (!names.contains(workload)) {
       throw new NoSuchIterationException(
           "unknown workload \"%s\"; the plan has \"%s\""
@@ -148,11 +147,7 @@ record EarlierIteration(RunReport run, String workload, long number) {
   long user(Schedule schedule) {
     return recorded()
         .map(ErrorGroup.Example::user)
-        .orElseGet(
-            () ->
-                schedule.profile() instanceof ArrivalRate
-                    ? number
-                    : number % Math.max(1, schedule.users()));
+        .orElseGet(() -> schedule.hasArrivals() ? number : number % Math.max(1, schedule.users()));
   }
 
   /**

@@ -44,10 +44,7 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
     this.cursor =
         new ArrivalCursor(run.schedule().arrivals(), run.schedule().numbers(), run.partition());
     this.thread =
-        Thread.ofPlatform()
-            .name("orca-arrivals-" + run.schedule().workload().name())
-            .daemon()
-            .unstarted(this);
+        Thread.ofPlatform().name("orca-arrivals-" + run.schedule().name()).daemon().unstarted(this);
   }
 
   private static int inFlightLimit(ArrivalRate profile, Partition partition) {

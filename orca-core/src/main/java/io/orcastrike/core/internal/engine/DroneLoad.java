@@ -168,7 +168,7 @@ public final class DroneLoad {
         .map(follower -> plan.schedule(follower.workload().after().orElseThrow()))
         .distinct()
         .filter(each -> !each.waits() && part(each).map(part -> part.done).orElse(true))
-        .map(each -> each.workload().name())
+        .map(Schedule::name)
         .toList();
   }
 
@@ -191,7 +191,7 @@ public final class DroneLoad {
   }
 
   private Optional<Part> part(Schedule of) {
-    return parts.stream().filter(part -> name(part).equals(of.workload().name())).findFirst();
+    return parts.stream().filter(part -> part.run.schedule().name().equals(of.name())).findFirst();
   }
 
   /**
@@ -369,7 +369,7 @@ public final class DroneLoad {
     Map<String, Long> endless = new TreeMap<>();
     for (Part part : parts) {
       if (part.cutAt != 0 && part.run.inFlight().count() > 0) {
-        endless.put(name(part), (long) part.run.inFlight().count());
+        endless.put(part.run.schedule().name(), (long) part.run.inFlight().count());
       }
     }
     return endless;
@@ -382,12 +382,8 @@ public final class DroneLoad {
       part(schedule)
           .map(part -> part.driver.notReached())
           .orElseGet(() -> schedule.planned(partition))
-          .ifPresent(count -> notReached.put(schedule.workload().name(), count));
+          .ifPresent(count -> notReached.put(schedule.name(), count));
     }
     return notReached;
-  }
-
-  private static String name(Part part) {
-    return part.run.schedule().workload().name();
   }
 }

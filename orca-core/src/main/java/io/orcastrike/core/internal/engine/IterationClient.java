@@ -56,7 +56,7 @@ final class IterationClient implements ClientIteration {
 
   @Override
   public String workload() {
-    return workload.schedule().workload().name();
+    return workload.schedule().name();
   }
 
   @Override

@@ -67,12 +67,10 @@ public final class WorkloadRun {
     this.measured =
         new MeasuredPeriod(t0 + schedule.warmUpEnd(), t0 + schedule.end(), schedule.endsJourneys());
     this.recorder = recorder;
-    this.counts = recorder.workload(schedule.workload().name());
+    this.counts = recorder.workload(schedule.name());
     this.scenarios =
         schedule.workload().scenarios().stream()
-            .map(
-                scenario ->
-                    recorder.scenario(schedule.workload().name(), scenario.name(), measured))
+            .map(scenario -> recorder.scenario(schedule.name(), scenario.name(), measured))
             .toList();
     this.thinkTimes = scenarios.stream().map(unused -> new ThinkTime()).toList();
   }
@@ -174,7 +172,7 @@ public final class WorkloadRun {
   /** Notes that no more iterations start. */
   void stopped(long now) {
     measured.endAt(now);
-    recorder.stopped(schedule().workload().name(), now);
+    recorder.stopped(schedule().name(), now);
   }
 
   /**

@@ -45,7 +45,7 @@ public final class IterationBalance {
           last == null || lost.contains(drone) ? Map.of() : last.notReached();
       Map<String, IterationTotals> totals = new LinkedHashMap<>();
       for (Schedule schedule : plan.schedules()) {
-        String name = schedule.workload().name();
+        String name = schedule.name();
         OptionalLong planned = schedule.planned(new Partition(drone, received.size()));
         totals.put(
             name,

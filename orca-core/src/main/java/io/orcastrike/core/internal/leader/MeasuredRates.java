@@ -28,9 +28,7 @@ final class MeasuredRates {
     this.run = run;
     this.periods = run.periods();
     this.measured =
-        run.plan().schedules().stream()
-            .map(each -> run.periods().measured(each.workload().name()))
-            .toList();
+        run.plan().schedules().stream().map(each -> run.periods().measured(each.name())).toList();
   }
 
   /** Returns the average rates of the measured load. */
@@ -58,9 +56,7 @@ final class MeasuredRates {
   }
 
   private <T> Map<String, T> byName(Predicate<Schedule> selected, Function<Schedule, T> value) {
-    return withMeasuredLoad()
-        .filter(selected)
-        .collect(Collectors.toMap(each -> each.workload().name(), value));
+    return withMeasuredLoad().filter(selected).collect(Collectors.toMap(Schedule::name, value));
   }
 
   private OptionalDouble perSecond(ToDoubleFunction<Schedule> count) {
@@ -68,7 +64,6 @@ final class MeasuredRates {
   }
 
   private Stream<Schedule> withMeasuredLoad() {
-    return run.plan().schedules().stream()
-        .filter(each -> periods.seconds(each.workload().name()) > 0);
+    return run.plan().schedules().stream().filter(each -> periods.seconds(each.name()) > 0);
   }
 }

@@ -321,7 +321,7 @@ final class ReportAssembler {
   }
 
   private static long notReached(Map<String, IterationTotals> workloads, Schedule schedule) {
-    return workloads.getOrDefault(schedule.workload().name(), IterationTotals.ZERO).notReached();
+    return workloads.getOrDefault(schedule.name(), IterationTotals.ZERO).notReached();
   }
 
   private static Map<String, Long> endless(Collection<Message.FinalReport> lasts) {

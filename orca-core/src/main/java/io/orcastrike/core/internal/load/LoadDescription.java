@@ -27,7 +27,7 @@ public final class LoadDescription {
   public static List<String> of(RunPlan plan) {
     boolean isNamed = plan.schedules().size() > 1;
     return plan.schedules().stream()
-        .map(each -> (isNamed ? each.workload().name() + ": " : "") + of(each))
+        .map(each -> (isNamed ? each.name() + ": " : "") + of(each))
         .toList();
   }
 

@@ -123,7 +123,7 @@ final class PlanLines {
         due.add(schedule.arrivals().dueNanos(number));
       }
     }
-    String text = "the schedule of " + schedule.workload().name();
+    String text = "the schedule of " + schedule.name();
     lines.add(PlanLine.of(text, "schedule", planned.stream().boxed().toList(), due));
   }
 

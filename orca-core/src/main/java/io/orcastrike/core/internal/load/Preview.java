@@ -68,7 +68,7 @@ public record Preview(List<WorkloadPreview> workloads, List<String> load) {
       curve.add(schedule.ownTarget(Math.min(length * i / (points - 1), length * (1 - 1e-9))));
     }
     return new WorkloadPreview(
-        schedule.workload().name(),
+        schedule.name(),
         schedule.users() == 0 ? "iterations/s" : "users",
         schedule.duration(),
         curve,

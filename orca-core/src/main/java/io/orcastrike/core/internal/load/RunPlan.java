@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.load;
 
-import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Plan;
@@ -44,7 +43,7 @@ public final class RunPlan {
     this.plan = plan;
     this.schedules = List.copyOf(schedules);
     this.waits = schedules.stream().anyMatch(Schedule::waits);
-    schedules.forEach(each -> byName.put(each.workload().name(), each));
+    schedules.forEach(each -> byName.put(each.name(), each));
   }
 
   /**
@@ -113,7 +112,7 @@ public final class RunPlan {
 
   /** Returns the workloads that wait for one to finish. */
   public List<Schedule> followers(Schedule of) {
-    Optional<String> name = Optional.of(of.workload().name());
+    Optional<String> name = Optional.of(of.name());
     return schedules.stream().filter(each -> each.workload().after().equals(name)).toList();
   }
 
@@ -124,7 +123,7 @@ public final class RunPlan {
 
   /** Tells whether any workload has an arrival rate. */
   public boolean hasArrivals() {
-    return schedules.stream().anyMatch(schedule -> schedule.profile() instanceof ArrivalRate);
+    return schedules.stream().anyMatch(Schedule::hasArrivals);
   }
 
   /** Returns the plan with its overridden load and thresholds. */

@@ -164,6 +164,11 @@ public final class Schedule {
     return workload;
   }
 
+  /** Returns the name of its workload. */
+  public String name() {
+    return workload.name();
+  }
+
   double scale() {
     return scale;
   }

@@ -24,7 +24,7 @@ record TooFewRows(Schedule schedule, ScenarioMix mix, Feeders feeders, int share
         .map(
             feeder ->
                 "workload \"%s\" needs %s; add rows, or use untilUsedUp() to end the workload when they run out"
-                    .formatted(schedule.workload().name(), taken(feeder)))
+                    .formatted(schedule.name(), taken(feeder)))
         .toList();
   }
 

@@ -106,7 +106,7 @@ final class GeneratorLag {
       case ShareReader.Dropped dropped -> {
         double own =
             workloads.stream()
-                .filter(each -> dropped.workloads().test(each.workload().name()))
+                .filter(each -> dropped.workloads().test(each.name()))
                 .mapToDouble(this::drops)
                 .sum();
         yield Sample.of(measured.badCases - own, measured.total, measured.badCases - own);
@@ -197,8 +197,7 @@ final class GeneratorLag {
 
       long requests =
           requestsByWorkload.computeIfAbsent(
-              workload.workload().name(),
-              name -> Selection.count(Selector.ALL, workload, second.whole()));
+              workload.name(), name -> Selection.count(Selector.ALL, workload, second.whole()));
       mostPerUser = Math.max(mostPerUser, requests / seconds / users(workload));
     }
     return wakeUps(delay, mostPerUser);
@@ -297,7 +296,7 @@ final class GeneratorLag {
    * default limit is never the target's fault.
    */
   private double drops(Schedule workload) {
-    IterationTotals load = second.counts().totals(workload.workload().name()::equals, false);
+    IterationTotals load = second.counts().totals(workload.name()::equals, false);
     long dropped = load.dropped().limit();
     if (dropped == 0 || workload.hasDefaultLimit()) {
       return (double) dropped;

@@ -31,12 +31,12 @@ public record IdleWorkloads(RunPlan plan, List<DroneAggregator> drones) {
   }
 
   private boolean hasStopped(Schedule workload) {
-    String name = workload.workload().name();
+    String name = workload.name();
     return dronesOf(workload).allMatch(i -> drones.get(i).last().stoppedMicros().containsKey(name));
   }
 
   private boolean hasNoUsers(Schedule workload) {
-    String name = workload.workload().name();
+    String name = workload.name();
     return workload.profile() instanceof Users
         && dronesOf(workload)
             .allMatch(

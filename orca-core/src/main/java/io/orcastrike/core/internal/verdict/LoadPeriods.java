@@ -39,10 +39,7 @@ public record LoadPeriods(RunPlan plan, ToDoubleFunction<String> stopped) {
         workloads.stream()
             .map(
                 each ->
-                    period(
-                        each.workload().name(),
-                        Math.max(from, start(each)),
-                        Math.min(until, end(each))))
+                    period(each.name(), Math.max(from, start(each)), Math.min(until, end(each))))
             .toList());
   }
 
@@ -107,7 +104,7 @@ public record LoadPeriods(RunPlan plan, ToDoubleFunction<String> stopped) {
 
   /** Returns the end of a workload's load. */
   double end(Schedule workload) {
-    return Math.min(workload.end() / 1e9, stopped.applyAsDouble(workload.workload().name()));
+    return Math.min(workload.end() / 1e9, stopped.applyAsDouble(workload.name()));
   }
 
   /** Rounds to nanoseconds, so that 0.4 s to 1.4 s is exactly one second. */

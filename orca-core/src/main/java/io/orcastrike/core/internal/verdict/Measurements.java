@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Metric;
@@ -99,7 +98,7 @@ public record Measurements(
 
   /** Returns the iterations of a workload after its warm-up. */
   public IterationTotals totals(Schedule workload) {
-    return whole.totals(workload.workload().name()::equals, false);
+    return whole.totals(workload.name()::equals, false);
   }
 
   /** Returns the pauses of each drone, by workload. */
@@ -109,7 +108,7 @@ public record Measurements(
 
   /** Returns the users of a workload who left for good; empty if none did. */
   Optional<Fault.UsersLeft> usersLeft(Schedule workload) {
-    String name = workload.workload().name();
+    String name = workload.name();
     return drones.stream()
         .flatMap(drone -> Stream.ofNullable(drone.last().departures().get(name)))
         .reduce(Departures::plus)
@@ -119,7 +118,7 @@ public record Measurements(
   /** Tells whether all the users that some drone has of a workload left for good. */
   boolean hasDesertedDrone(Schedule workload) {
     for (int i = 0; i < drones.size(); i++) {
-      Departures left = drones.get(i).last().departures().get(workload.workload().name());
+      Departures left = drones.get(i).last().departures().get(workload.name());
       if (left != null && left.users() >= workload.share(new Partition(i, drones.size())).users()) {
         return true;
       }
@@ -162,14 +161,12 @@ public record Measurements(
       List<Map<String, PauseSums>> pauses,
       Duration maxLag,
       DoubleSupplier userSeconds) {
-    String name = workload.workload().name();
+    String name = workload.name();
     double late =
         pauses.stream()
             .mapToDouble(drone -> drone.getOrDefault(name, PauseSums.NONE).lateSeconds(maxLag))
             .sum();
-    return late == 0 || workload.profile() instanceof ArrivalRate
-        ? 0
-        : late / userSeconds.getAsDouble();
+    return late == 0 || workload.hasArrivals() ? 0 : late / userSeconds.getAsDouble();
   }
 
   /**

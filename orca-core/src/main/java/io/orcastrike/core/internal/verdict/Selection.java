@@ -57,7 +57,7 @@ final class Selection {
 
   /** Returns how many of the selected series a workload has recorded. */
   static long count(Selector of, Schedule workload, MetricsAggregator run) {
-    return count(of, workload.workload().name()::equals, run);
+    return count(of, workload.name()::equals, run);
   }
 
   /** Returns how many of the selected series some workloads have recorded. */
@@ -68,7 +68,7 @@ final class Selection {
 
   /** Returns the names of some workloads. */
   static List<String> names(List<Schedule> workloads) {
-    return workloads.stream().map(each -> each.workload().name()).toList();
+    return workloads.stream().map(Schedule::name).toList();
   }
 
   /**

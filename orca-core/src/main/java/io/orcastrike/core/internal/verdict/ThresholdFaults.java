@@ -73,7 +73,7 @@ record ThresholdFaults(Measurements run) {
                   .map(ThresholdFaults::ofConnections);
           case ShareReader.Dropped dropped ->
               run.plan().schedules().stream()
-                  .filter(each -> dropped.workloads().test(each.workload().name()))
+                  .filter(each -> dropped.workloads().test(each.name()))
                   .map(this::ofDrops);
           case ShareReader.Interrupted cutOff -> cutOff.unfinished(run).map(this::ofInterrupted);
           case StatisticReader values -> Stream.empty();
@@ -138,7 +138,7 @@ record ThresholdFaults(Measurements run) {
 
   Fault ofDrops(Schedule workload) {
     IterationTotals load = run.totals(workload);
-    String name = workload.workload().name();
+    String name = workload.name();
     Fault.DefaultLimit own =
         new Fault.DefaultLimit(Schedule.DEFAULT_LIMIT, Schedule.DEFAULT_LIMIT_WITH_PAUSES);
     return new Fault.ArrivalsDropped(

@@ -124,7 +124,7 @@ final class Track {
     }
     return Selection.workloads(tick.periods.plan(), criterion.of()).stream()
         .filter(each -> tick.hadLoadSince(from, List.of(each)))
-        .map(each -> each.workload().name())
+        .map(Schedule::name)
         .toList();
   }
 

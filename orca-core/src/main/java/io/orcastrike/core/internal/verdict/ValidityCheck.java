@@ -99,7 +99,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
     boolean isClosed = workload.profile() instanceof Users;
     double share = Math.max(isClosed ? delayedShare(workload) : 0, run.lateShare(workload, maxLag));
     if (share > MAX_DELAYED) {
-      faults.add(new Fault.UsersDelayed(workload.workload().name(), share));
+      faults.add(new Fault.UsersDelayed(workload.name(), share));
     }
   }
 
@@ -115,7 +115,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   Optional<Fault> explainShortfall(Schedule workload, double shortfall) {
     double all = new ValidityCheck(run, Duration.ZERO).lostShare(workload);
     return lostShare(workload) >= shortfall
-        ? Optional.of(new Fault.UsersDelayed(workload.workload().name(), all))
+        ? Optional.of(new Fault.UsersDelayed(workload.name(), all))
         : Optional.empty();
   }
 
@@ -224,7 +224,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
    * by the share of late wake-ups and by the delay per step.
    */
   private double delayedShare(Schedule workload) {
-    String name = workload.workload().name();
+    String name = workload.name();
     Predicate<SeriesKey> measured = key -> !key.warmUp() && key.workload().equals(name);
     long waits =
         Math.max(

@@ -99,12 +99,12 @@ final class VerdictRules {
   }
 
   private IterationTotals totals(Schedule workload) {
-    return end.workloads().getOrDefault(workload.workload().name(), IterationTotals.ZERO);
+    return end.workloads().getOrDefault(workload.name(), IterationTotals.ZERO);
   }
 
   /** Fixed iterations that run out of time make the run invalid if the drones are the cause. */
   private void checkTime(Schedule workload) {
-    String name = workload.workload().name();
+    String name = workload.name();
     IterationTotals totals = totals(workload);
     if (!workload.starts()) {
       notCompleted.add(new Fault.OutOfTime(name, 0, totals.planned()));

@@ -86,7 +86,7 @@ record Warnings(Measurements run) {
       if (started < Math.min(MIN_PACE * planned, planned - STARTS_BY_CHANCE)) {
         faults.add(
             new Fault.PaceMissed(
-                workload.workload().name(),
+                workload.name(),
                 started,
                 Math.round(planned),
                 Duration.ofNanos(workload.pacing())));
@@ -109,7 +109,7 @@ record Warnings(Measurements run) {
       if (!(workload.profile() instanceof Users) || !workload.hasLastNumber()) {
         continue;
       }
-      String name = workload.workload().name();
+      String name = workload.name();
       List<String> stopped = new ArrayList<>();
       for (int i = 0; i < run.drones().size(); i++) {
         Partition drone = new Partition(i, run.drones().size());
