@@ -2,8 +2,8 @@ package io.orcastrike.api;
 
 import io.orcastrike.api.Profiles.IterationsData;
 import io.orcastrike.api.internal.CheckReturnValue;
+import io.orcastrike.api.internal.Durations;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A fixed number of iterations, shared by users. Each user runs at least one, if there are enough.
@@ -94,12 +94,10 @@ public sealed interface Iterations extends LoadProfile permits IterationsData {
   @Override
   default Duration duration() {
     // In floating point, so that no value overflows before it has been checked.
-    double planned = seconds(rampUp()) + seconds(pacing()) * Math.ceil((double) total() / users());
+    double planned =
+        Durations.seconds(rampUp())
+            + Durations.seconds(pacing()) * Math.ceil((double) total() / users());
     return bounds().maxDuration().orElse(Duration.ofSeconds((long) Math.ceil(planned + 600)));
-  }
-
-  private static double seconds(Duration time) {
-    return TimeUnit.NANOSECONDS.convert(time) / 1e9;
   }
 
   private Iterations with(Bounds changed) {

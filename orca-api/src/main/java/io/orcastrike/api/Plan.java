@@ -196,19 +196,19 @@ public final class Plan {
         orderErrors.add("scenario \"%s\" has no workload; call load(...) first".formatted(name));
         return this;
       }
-      List<WeightedScenario> mix = new ArrayList<>(lastWorkload().scenarios());
+      List<WeightedScenario> mix = new ArrayList<>(workloads.getLast().scenarios());
       mix.add(new WeightedScenario(name, weight, body, List.of()));
       return replaceMix(mix);
     }
 
     /** Adds a feeder to the most recently added scenario. */
     public Builder feed(Feeder<?> feeder) {
-      if (workloads.isEmpty() || lastWorkload().scenarios().isEmpty()) {
+      if (workloads.isEmpty() || workloads.getLast().scenarios().isEmpty()) {
         orderErrors.add("call scenario(...) before feed(...) for " + feeder);
         return this;
       }
-      List<WeightedScenario> mix = new ArrayList<>(lastWorkload().scenarios());
-      WeightedScenario last = mix.remove(mix.size() - 1);
+      List<WeightedScenario> mix = new ArrayList<>(workloads.getLast().scenarios());
+      WeightedScenario last = mix.removeLast();
       List<Feeder<?>> feeders = new ArrayList<>(last.feeders());
       feeders.add(feeder);
       mix.add(new WeightedScenario(last.name(), last.weight(), last.body(), feeders));
@@ -270,12 +270,8 @@ public final class Plan {
       return plan;
     }
 
-    private Workload lastWorkload() {
-      return workloads.get(workloads.size() - 1);
-    }
-
     private Builder replaceMix(List<WeightedScenario> mix) {
-      Workload last = workloads.remove(workloads.size() - 1);
+      Workload last = workloads.removeLast();
       workloads.add(new Workload(last.name(), last.profile(), mix, last.after(), last.delay()));
       return this;
     }

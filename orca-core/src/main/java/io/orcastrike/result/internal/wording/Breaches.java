@@ -57,12 +57,8 @@ public final class Breaches {
    * would then not change the verdict.
    */
   Optional<Breach> failedDefault() {
-    return failed().stream().allMatch(Breaches::isFailedDefault)
+    return failed().stream().allMatch(each -> each.result().origin() == Origin.DEFAULT)
         ? failed().stream().findFirst()
         : Optional.empty();
-  }
-
-  private static boolean isFailedDefault(Breach breach) {
-    return breach.hasFailed() && breach.result().origin() == Origin.DEFAULT;
   }
 }

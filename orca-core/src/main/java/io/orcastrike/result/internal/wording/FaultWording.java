@@ -4,12 +4,12 @@ import static io.orcastrike.api.internal.Formats.count;
 import static io.orcastrike.api.internal.Formats.percent;
 import static io.orcastrike.api.internal.Formats.plural;
 import static io.orcastrike.api.internal.Formats.time;
+import static io.orcastrike.result.internal.wording.Period.clock;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Fault.Journey;
 import io.orcastrike.result.Fault.Place;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -429,10 +429,6 @@ public record FaultWording(int drones) {
   /** Returns a part of a total, such as {@code 3 of 1,200}. */
   public static String of(long part, long total) {
     return count(part) + " of " + count(total);
-  }
-
-  private static String clock(Duration since) {
-    return Formats.clock(since.toSeconds());
   }
 
   private static Words tooBusy(String effect) {
