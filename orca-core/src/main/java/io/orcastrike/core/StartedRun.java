@@ -195,17 +195,16 @@ final class StartedRun implements Run {
 
   @Override
   public RunOutcome outcome() throws InterruptedException {
-    await();
-    return result.resultNow();
+    try {
+      return result.get();
+    } catch (ExecutionException e) {
+      throw failed(result.exceptionNow());
+    }
   }
 
   @Override
   public RunReport await() throws InterruptedException {
-    try {
-      return result.get().report();
-    } catch (ExecutionException e) {
-      throw failed(result.exceptionNow());
-    }
+    return outcome().report();
   }
 
   @Override

@@ -110,7 +110,7 @@ public final class Drone implements Runnable, AutoCloseable {
         inbox.next(TICK).ifPresent(bytes -> receive(bytes, false));
         answerRollCalls();
         tick();
-        busy = preparing != null || prepared != null; // a mere reservation does not count
+        busy = hasTest(); // a mere reservation does not count
       }
       isExpectedBack = needsNewJvm() && machine.mayBeInvitedBack();
       if (abortReason == null) {
@@ -120,8 +120,7 @@ public final class Drone implements Runnable, AutoCloseable {
       Thread.currentThread().interrupt();
     } catch (RuntimeException | Error e) {
       unfit = true;
-      boolean isInRun = preparing != null || prepared != null;
-      if (isInRun && !(e instanceof OutOfMemoryError)) { // the process's owner reports OOM
+      if (hasTest() && !(e instanceof OutOfMemoryError)) { // the process's owner reports OOM
         reportInternalError(e);
       }
       throw e;
@@ -181,7 +180,12 @@ public final class Drone implements Runnable, AutoCloseable {
   }
 
   private boolean isIdle() {
-    return preparing == null && prepared == null && !machine.isInRun();
+    return !hasTest() && !machine.isInRun();
+  }
+
+  /** Tells whether it is preparing a test, or has prepared one. */
+  private boolean hasTest() {
+    return preparing != null || prepared != null;
   }
 
   /** Returns the display name. */
@@ -351,9 +355,8 @@ public final class Drone implements Runnable, AutoCloseable {
   }
 
   private void onRun(Consumer<DroneRun> action) {
-    DroneRun current = run;
-    if (current != null) {
-      action.accept(current);
+    if (run != null) {
+      action.accept(run);
     }
   }
 
@@ -380,9 +383,8 @@ public final class Drone implements Runnable, AutoCloseable {
   }
 
   private void deliver(Effect.Downloaded downloaded) {
-    Preparation preparation = preparing;
-    if (preparation != null) {
-      preparation.deliver(downloaded.attachments());
+    if (preparing != null) {
+      preparing.deliver(downloaded.attachments());
     }
   }
 
@@ -433,7 +435,7 @@ public final class Drone implements Runnable, AutoCloseable {
 
   /** Releases the run's resources, and cleans up if that has not happened yet. */
   private void release(String why) {
-    if (preparing != null || prepared != null) {
+    if (hasTest()) {
       LOG.info("drone {} is leaving run {}: {}", settings.name(), runId, why);
     }
     onRun(current -> current.abort(""));
@@ -463,10 +465,9 @@ public final class Drone implements Runnable, AutoCloseable {
 
   /** Waits a limited time for a cancelled preparation to end. */
   private void awaitGivenUp() {
-    Preparation preparation = latest;
-    if (preparation != null) {
+    if (latest != null) {
       try {
-        preparation.join();
+        latest.join();
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }

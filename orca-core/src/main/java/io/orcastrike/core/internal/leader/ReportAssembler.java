@@ -253,7 +253,6 @@ final class ReportAssembler {
     RunResults results = load.results();
     TeamMember member = load.team().get(number);
     Message.FinalReport last = load.finalReports().get(number);
-    List<String> its = last == null ? List.of() : last.warnings();
     DroneResultDataBuilder drone =
         results
             .drone(number)
@@ -266,9 +265,10 @@ final class ReportAssembler {
           .startSkewMicros(OptionalLong.of(last.startSkewMicros()))
           .startSkewBoundMicros(OptionalLong.of(last.startSkewBoundMicros()))
           .setup(last.setup())
-          .results(last.results());
+          .results(last.results())
+          .warnings(last.warnings());
     }
-    return drone.warnings(its).build();
+    return drone.build();
   }
 
   /** Adds each of the drones' warnings once, with the names of the drones that gave it. */
