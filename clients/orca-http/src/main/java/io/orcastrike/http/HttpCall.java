@@ -542,7 +542,8 @@ public final class HttpCall {
       return new Response(call.sendUnmeasured(session, receiver), defaults.json(), null);
     }
     HttpStep.Outcome outcome = new HttpStep(call, session, receiver).run();
-    if (reader instanceof Upgrade upgrade) {
+    Upgrade upgrade = call.request().upgrade();
+    if (upgrade != null) {
       upgrade.maskWith(outcome.reply().request().mask()::apply);
     }
     return new Response(outcome.reply(), defaults.json(), outcome.failure());
@@ -619,14 +620,15 @@ public final class HttpCall {
   }
 
   private Receiver receiver(Request request) {
-    BodyReader streamed = reader;
-    if (streamed instanceof Upgrade upgrade) {
+    Upgrade upgrade = request.upgrade();
+    if (upgrade != null) {
       Iteration iteration = session.iteration();
       return response -> {
         upgrade.accept(response, iteration);
         return null;
       };
     }
+    BodyReader streamed = reader;
     if (streamed != null) {
       return response -> {
         try (InputStream decoded = new DecodedBody(response, request.call()).decoded()) {
