@@ -9,7 +9,7 @@ import io.orcastrike.report.capacity.CapacityResult;
 import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.report.internal.capacity.CapacitySearch;
 import io.orcastrike.report.internal.capacity.CapacitySearchResult;
-import io.orcastrike.report.internal.capacity.CapacitySearchResultDataBuilder;
+import io.orcastrike.report.internal.capacity.CapacitySearchResultBuilder;
 import io.orcastrike.report.internal.capacity.DecidingRuns;
 import io.orcastrike.report.internal.capacity.FinishedSearch;
 import io.orcastrike.result.Verdict;
@@ -118,7 +118,7 @@ public final class CapacityFinder {
     warnings.addAll(files.warnings());
     List<String> thresholds = settings.thresholds().stream().map(Threshold::toString).toList();
     CapacitySearchResult result =
-        CapacitySearchResultDataBuilder.builder()
+        CapacitySearchResultBuilder.builder()
             .plan(settings.plan().name())
             .test(test)
             .planned(settings.evaluator().planned())

@@ -9,7 +9,6 @@ import io.orcastrike.report.capacity.LoadUnit;
 import io.orcastrike.report.internal.capacity.Capacities;
 import io.orcastrike.report.internal.capacity.CapacitySearch;
 import io.orcastrike.report.internal.capacity.CapacitySearchResult;
-import io.orcastrike.report.internal.capacity.CapacitySearchResultData;
 import io.orcastrike.report.internal.capacity.SearchOutcome;
 import io.orcastrike.report.internal.capacity.TrialDataBuilder;
 import io.orcastrike.report.internal.file.CapacityJson;
@@ -54,7 +53,7 @@ class CapacityJsonTest {
   }
 
   static CapacitySearchResult result() {
-    return new CapacitySearchResultData(
+    return new CapacitySearchResult(
         "shop",
         Reports.HOSTILE,
         Load.NONE.with(150, 0),

@@ -9,8 +9,6 @@ import io.orcastrike.report.capacity.Capacity;
 import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Comparisons;
 import io.orcastrike.report.internal.capacity.Capacities;
-import io.orcastrike.report.internal.capacity.CapacitySearchResult;
-import io.orcastrike.report.internal.capacity.CapacitySearchResultData;
 import io.orcastrike.report.internal.capacity.TrialData;
 import io.orcastrike.report.internal.file.ReportMapper;
 import io.orcastrike.report.internal.file.StatsIndex;
@@ -56,7 +54,6 @@ final class SchemaOfRecords {
     records.putAll(Comparisons.RECORDS);
     records.put(Capacity.class, Capacities.RECORD);
     records.put(Capacity.Trial.class, TrialData.class);
-    records.put(CapacitySearchResult.class, CapacitySearchResultData.class);
   }
 
   /**

@@ -14,8 +14,8 @@ public final class Capacities {
   private Capacities() {}
 
   /** Returns the result of a search that began at the plan's load, and ended with this capacity. */
-  public static CapacitySearchResultData result(CapacitySearch search, Capacity capacity) {
-    return new CapacitySearchResultData(
+  public static CapacitySearchResult result(CapacitySearch search, Capacity capacity) {
+    return new CapacitySearchResult(
         "bank",
         "Bank",
         search.unit() == LoadUnit.USERS

@@ -228,7 +228,7 @@ class SearchGalleryTest {
               : runs.endedBy(new EarlyEnd(report, report.verdict(), reason));
     }
     CapacitySearchResult result =
-        CapacitySearchResultDataBuilder.builder(
+        CapacitySearchResultBuilder.builder(
                 Capacities.result(search, search.conclude(List.of(), trials)))
             .plan("tickets")
             .planned(evaluator.planned())
