@@ -12,18 +12,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** A scenario that two runs have, and which of its figures can be compared between them. */
-final class SharedScenario {
+record SharedScenario(
+    String name, RunSamples before, RunSamples after, boolean hasSameLoad, boolean hasSameMix) {
   /** The longest iteration that is short, as a share of the load's duration. */
   private static final double SHORT = 0.1;
 
   /** The mean size of fewer answers says little. */
   private static final int MIN_ANSWERS = 10;
-
-  private final String name;
-  private final RunSamples before;
-  private final RunSamples after;
-  private final boolean hasSameLoad;
-  private final boolean hasSameMix;
 
   /** Figures that cannot be compared, and the difference between the runs that prevents it. */
   enum Omission {
@@ -35,15 +30,6 @@ final class SharedScenario {
 
   /** The mean size of a step's answers, in bytes. */
   record Resized(Selector step, double was, double is) {}
-
-  private SharedScenario(
-      String name, RunSamples before, RunSamples after, boolean hasSameLoad, boolean hasSameMix) {
-    this.name = name;
-    this.before = before;
-    this.after = after;
-    this.hasSameLoad = hasSameLoad;
-    this.hasSameMix = hasSameMix;
-  }
 
   /**
    * Returns the scenarios that both runs measured.
@@ -71,10 +57,6 @@ final class SharedScenario {
               return new SharedScenario(name, was, is, hasSameLoad, hasSameMix);
             })
         .toList();
-  }
-
-  String name() {
-    return name;
   }
 
   /**

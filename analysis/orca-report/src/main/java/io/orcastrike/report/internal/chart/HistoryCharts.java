@@ -47,8 +47,8 @@ public record HistoryCharts(List<RunRecord> runs, Map<Integer, String> marks) {
         Math.max(
             largest(each(kind, subject, Measure::value)),
             largest(each(kind, subject, HistoryCharts::allowed)));
-    double top = Axis.upTo(largest > 0 ? largest : kind == Kind.ERRORS ? 0.01 : 1).max();
-    SvgChart chart = begin(title, new Axis(0, top, Axis.Scale.LINEAR, label));
+    Axis y = Axis.upTo(largest > 0 ? largest : kind == Kind.ERRORS ? 0.01 : 1);
+    SvgChart chart = begin(title, y.labelled(label));
     draw(chart, "", ChartColor.BLUE, kind, subject);
     return chart.svg();
   }

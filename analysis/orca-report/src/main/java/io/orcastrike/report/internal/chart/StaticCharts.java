@@ -38,8 +38,7 @@ public final class StaticCharts {
   public HtmlWriter figure(FigureOverTime drawn) {
     FigureOverTime.Values measured = drawn.measured();
     double bound = drawn.limit().map(FigureOverTime.Limit::bound).orElse(Double.NaN);
-    double top = Axis.upTo(max(measured.values(), new double[] {bound})).max();
-    Axis y = new Axis(0, top, Axis.Scale.LINEAR, drawn.label());
+    Axis y = Axis.upTo(max(measured.values(), new double[] {bound})).labelled(drawn.label());
     SvgChart plot =
         new SvgChart(drawn.title() + " over the run", time, y, SvgChart.NARROW, TALL)
             .line("", ChartColor.GREY, false, drawn.warmUp().seconds(), drawn.warmUp().values())

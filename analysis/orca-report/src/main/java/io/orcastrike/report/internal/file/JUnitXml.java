@@ -102,11 +102,11 @@ public final class JUnitXml {
   }
 
   private static String property(String name, String value) {
-    return "    <property name=\"%s\" value=\"%s\"/>\n".formatted(name, Xml.escape(value));
+    return "    <property name=\"%s\" value=\"%s\"/>\n".formatted(name, escape(value));
   }
 
   private static String suite(RunReport report) {
-    return Xml.escape("orca." + report.info().plan());
+    return escape("orca." + report.info().plan());
   }
 
   private static String seconds(RunReport report) {
@@ -126,56 +126,50 @@ public final class JUnitXml {
     }
 
     String xml(String suite) {
-      String details = "type=\"%s\" message=\"%s\"".formatted(type, Xml.escape(text));
+      String details = "type=\"%s\" message=\"%s\"".formatted(type, escape(text));
       String inside =
           switch (result) {
-            case PASSED ->
-                text.isEmpty() ? "" : "<system-out>" + Xml.escape(text) + "</system-out>";
+            case PASSED -> text.isEmpty() ? "" : "<system-out>" + escape(text) + "</system-out>";
             case SKIPPED -> "<skipped message=\"not judged\"/>";
             case FAILURE -> "<failure " + details + "/>";
             case ERROR -> "<error " + details + "/>";
           };
       return "  <testcase classname=\"%s\" name=\"%s\" time=\"%s\""
-              .formatted(suite, Xml.escape(name), seconds)
+              .formatted(suite, escape(name), seconds)
           + (inside.isEmpty() ? "/>\n" : ">\n    " + inside + "\n  </testcase>\n");
     }
   }
 
-  /** Escapes text for XML 1.0. */
-  private static final class Xml {
-    private Xml() {}
+  /**
+   * Returns text for an element or an attribute in double quotes. Control characters, and those
+   * that XML 1.0 does not have at all (section 2.2), become visible, as in {@code \\u001b}.
+   */
+  private static String escape(String text) {
+    StringBuilder escaped = new StringBuilder(text.length() + 16);
+    text.codePoints().forEach(character -> append(escaped, character));
+    return escaped.toString();
+  }
 
-    /**
-     * Returns text for an element or an attribute in double quotes. Control characters, and those
-     * that XML 1.0 does not have at all (section 2.2), become visible, as in {@code \\u001b}.
-     */
-    static String escape(String text) {
-      StringBuilder escaped = new StringBuilder(text.length() + 16);
-      text.codePoints().forEach(character -> append(escaped, character));
-      return escaped.toString();
-    }
-
-    private static void append(StringBuilder escaped, int character) {
-      switch (character) {
-        case '<' -> escaped.append("&lt;");
-        case '>' -> escaped.append("&gt;");
-        case '&' -> escaped.append("&amp;");
-        case '"' -> escaped.append("&quot;");
-        case '\t', '\n', '\r' -> escaped.append("&#").append(character).append(';');
-        default -> {
-          if (isInXml(character) && !Character.isISOControl(character)) {
-            escaped.appendCodePoint(character);
-          } else {
-            escaped.append(String.format(Locale.ROOT, "\\u%04x", character));
-          }
+  private static void append(StringBuilder escaped, int character) {
+    switch (character) {
+      case '<' -> escaped.append("&lt;");
+      case '>' -> escaped.append("&gt;");
+      case '&' -> escaped.append("&amp;");
+      case '"' -> escaped.append("&quot;");
+      case '\t', '\n', '\r' -> escaped.append("&#").append(character).append(';');
+      default -> {
+        if (isInXml(character) && !Character.isISOControl(character)) {
+          escaped.appendCodePoint(character);
+        } else {
+          escaped.append(String.format(Locale.ROOT, "\\u%04x", character));
         }
       }
     }
+  }
 
-    private static boolean isInXml(int character) {
-      return (character >= 0x20 && character <= 0xd7ff)
-          || (character >= 0xe000 && character <= 0xfffd)
-          || character >= 0x10000;
-    }
+  private static boolean isInXml(int character) {
+    return (character >= 0x20 && character <= 0xd7ff)
+        || (character >= 0xe000 && character <= 0xfffd)
+        || character >= 0x10000;
   }
 }

@@ -41,13 +41,12 @@ final class FindingsSection {
       AnswerSection.write(
           html, "all", ProbeFigures.statements(report.statements(), MAX_STATEMENTS, MAX_STATEMENT));
     }
-    LocationTable.of(report)
-        .ifPresent(
-            it -> {
-              html.begin("div", "class", "places").element("h3", LocationTable.TITLE);
-              HtmlTable.write(html, "locations", LocationTable.TITLE, it.table());
-              html.end();
-            });
+    if (!report.requestLocations().isEmpty()) {
+      html.begin("div", "class", "places").element("h3", LocationTable.TITLE);
+      HtmlTable.write(
+          html, "locations", LocationTable.TITLE, LocationTable.of(report.requestLocations()));
+      html.end();
+    }
     TargetSection.writeEvidence(html, report);
     html.end();
   }

@@ -22,17 +22,11 @@ final class LiveAccess {
   private final String token;
   private final Set<String> hosts;
 
-  private LiveAccess(String token, Set<String> hosts) {
-    this.token = token;
-    this.hosts = hosts;
-  }
-
-  static LiveAccess at(int port) {
+  LiveAccess(int port) {
     byte[] secret = new byte[BYTES];
     new SecureRandom().nextBytes(secret);
-    return new LiveAccess(
-        Base64.getUrlEncoder().withoutPadding().encodeToString(secret),
-        Set.of("127.0.0.1:" + port, "localhost:" + port));
+    this.token = Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
+    this.hosts = Set.of("127.0.0.1:" + port, "localhost:" + port);
   }
 
   String token() {

@@ -7,6 +7,7 @@ import io.orcastrike.report.internal.format.HtmlWriter;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.util.Locale;
 
 /**
  * An update for a live page. Each has the full state, so a page that reconnects misses nothing.
@@ -21,16 +22,10 @@ record LiveMessage(long version, String json, boolean isLast) {
 
   /** What the run is doing. */
   enum Kind {
-    WAITING("waiting"),
-    RUNNING("running"),
-    VERIFYING("verifying"),
-    ENDED("ended");
-
-    private final String word;
-
-    Kind(String word) {
-      this.word = word;
-    }
+    WAITING,
+    RUNNING,
+    VERIFYING,
+    ENDED
   }
 
   /**
@@ -43,7 +38,7 @@ record LiveMessage(long version, String json, boolean isLast) {
     StringWriter text = new StringWriter();
     try (JsonGenerator json = JSON.createGenerator(text)) {
       json.writeStartObject();
-      json.writeStringField("kind", kind.word);
+      json.writeStringField("kind", kind.name().toLowerCase(Locale.ROOT));
       json.writeStringField("main", main.toString());
       json.writeFieldName("data");
       json.writeRawValue(data.isEmpty() ? "null" : data);

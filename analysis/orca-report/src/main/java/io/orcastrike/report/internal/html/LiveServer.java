@@ -43,7 +43,7 @@ public final class LiveServer implements AutoCloseable {
     server =
         HttpServer.create(
             new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port), 0);
-    access = LiveAccess.at(server.getAddress().getPort());
+    access = new LiveAccess(server.getAddress().getPort());
     server.setExecutor(threads);
     server.createContext("/", this::serve);
     // Start from a virtual thread, so that the server's thread inherits daemon status.

@@ -40,7 +40,7 @@ public final class LiveState {
   private @Nullable Progress progress;
   private @Nullable RunOutcome outcome;
   private @Nullable LiveMessage written;
-  private boolean isClosed;
+  private volatile boolean isClosed;
 
   /**
    * Creates the state.
@@ -85,12 +85,7 @@ public final class LiveState {
   }
 
   boolean isClosed() {
-    lock.lock();
-    try {
-      return isClosed;
-    } finally {
-      lock.unlock();
-    }
+    return isClosed;
   }
 
   /**

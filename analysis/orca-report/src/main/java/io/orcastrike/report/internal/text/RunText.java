@@ -55,12 +55,10 @@ public record RunText(RunReport report, Deliveries deliveries) {
         concat(tables.latency(), page.indented(StepTable.notes(report), TextStyle.DIM)));
     page.section("ledgers", tables.ledgers());
     page.section("all limits", text.lines(new LimitFigures(report).all(MAX_THRESHOLDS)));
-    LocationTable.of(report)
-        .ifPresent(
-            it ->
-                page.section(
-                    LocationTable.TITLE,
-                    TextTable.wrapping(it.table(), 0, capabilities, row -> TextStyle.PLAIN)));
+    page.section(
+        LocationTable.TITLE,
+        TextTable.wrapping(
+            LocationTable.of(report.requestLocations()), 0, capabilities, row -> TextStyle.PLAIN));
     for (PlaceTable places : PlaceTable.of(report)) {
       page.section(
           TerminalText.harmless(places.title()),

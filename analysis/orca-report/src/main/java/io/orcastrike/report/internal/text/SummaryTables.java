@@ -42,16 +42,11 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
   List<String> statuses() {
     List<StepRow> rows =
         StepRow.of(report.measured()).stream().filter(row -> row.stats().succeeded() > 0).toList();
-    return TextTable.layOut(
-        StepTable.notableStatuses(rows, MAX_STEPS), capabilities, MAX_TEXT, row -> TextStyle.PLAIN);
+    return plain(StepTable.notableStatuses(rows, MAX_STEPS));
   }
 
   List<String> redirects() {
-    return TextTable.layOut(
-        RedirectTable.of(report.redirects(), MAX_STEPS),
-        capabilities,
-        MAX_TEXT,
-        row -> TextStyle.PLAIN);
+    return plain(RedirectTable.of(report.redirects(), MAX_STEPS));
   }
 
   List<String> errors() {
@@ -76,11 +71,7 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
   }
 
   List<String> connectionEnds() {
-    return TextTable.layOut(
-        ConnectionTables.reasons(report.connections(), MAX_CONNECTIONS),
-        capabilities,
-        MAX_TEXT,
-        end -> TextStyle.PLAIN);
+    return plain(ConnectionTables.reasons(report.connections(), MAX_CONNECTIONS));
   }
 
   List<String> ledgers() {
@@ -144,6 +135,10 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
                 }));
     start().ifPresent(lines::add);
     return lines;
+  }
+
+  private List<String> plain(Table<?> table) {
+    return TextTable.layOut(table, capabilities, MAX_TEXT, row -> TextStyle.PLAIN);
   }
 
   private static boolean isComplete(DroneResult drone) {
