@@ -33,12 +33,14 @@ public final class LiveTerminal implements ResultSink {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final Deque<String> above = new ArrayDeque<>();
-  private @Nullable RunInfo info;
+  private final Thread drawing =
+      Thread.ofPlatform().daemon().name("orca-terminal").unstarted(this::draw);
+  private volatile @Nullable RunInfo info;
   private @Nullable Progress latest;
-  private @Nullable Thread drawing;
+
   private @Nullable StopKeys keys;
   private boolean dirty;
-  private boolean ending;
+  private volatile boolean ending;
   private long linesLost;
 
   private LiveTerminal(Screen screen, TerminalCapabilities capabilities) {
@@ -49,21 +51,14 @@ public final class LiveTerminal implements ResultSink {
   /** Opens the terminal now, on another thread, so that opening does not compete with the load. */
   public static LiveTerminal open(Screen screen, TerminalCapabilities capabilities) {
     LiveTerminal terminal = new LiveTerminal(screen, capabilities);
-    terminal.drawing = Thread.ofPlatform().daemon().name("orca-terminal").start(terminal::draw);
+    terminal.drawing.start();
     return terminal;
   }
 
   /** Lets keys stop or abort a run, if there is a keyboard. */
   public void attach(Run run) {
     if (Terminals.hasKeys()) {
-      lock.lock();
-      try {
-        keys = new StopKeys(run, screen);
-        dirty = true;
-        changed.signalAll();
-      } finally {
-        lock.unlock();
-      }
+      change(() -> keys = new StopKeys(run, screen));
     }
   }
 
@@ -74,25 +69,13 @@ public final class LiveTerminal implements ResultSink {
 
   @Override
   public void started(RunInfo started) {
-    lock.lock();
-    try {
-      info = started;
-    } finally {
-      lock.unlock();
-    }
+    info = started;
     screen.divert(this::print);
   }
 
   @Override
   public void progressed(Progress progress) {
-    lock.lock();
-    try {
-      latest = progress;
-      dirty = true;
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
+    change(() -> latest = progress);
   }
 
   @Override
@@ -103,28 +86,26 @@ public final class LiveTerminal implements ResultSink {
   /** Takes the block away. */
   @Override
   public void close() throws InterruptedException {
-    Thread thread;
-    lock.lock();
-    try {
-      thread = drawing;
-      ending = true;
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
-    if (thread != null) {
-      thread.join(TimeUnit.SECONDS.toMillis(2));
-    }
+    change(() -> ending = true);
+    drawing.join(TimeUnit.SECONDS.toMillis(2));
   }
 
   private void print(String line) {
+    change(
+        () -> {
+          if (above.size() == MAX_LINES_KEPT) {
+            above.removeFirst();
+            linesLost++;
+          }
+          above.add(line);
+        });
+  }
+
+  /** Changes what is shown, and wakes the thread that draws. */
+  private void change(Runnable how) {
     lock.lock();
     try {
-      if (above.size() == MAX_LINES_KEPT) {
-        above.removeFirst();
-        linesLost++;
-      }
-      above.add(line);
+      how.run();
       dirty = true;
       changed.signalAll();
     } finally {
@@ -178,19 +159,10 @@ public final class LiveTerminal implements ResultSink {
         .name("orca-keys")
         .start(
             () -> {
-              while (!isEnding()) {
+              while (!ending) {
                 pressed.press(canvas.key(BETWEEN_DRAWINGS_MILLIS));
               }
             });
-  }
-
-  private boolean isEnding() {
-    lock.lock();
-    try {
-      return ending;
-    } finally {
-      lock.unlock();
-    }
   }
 
   private Frame next() throws InterruptedException {
