@@ -19,26 +19,17 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Runs a build tool as a process of its own, quietly. */
-final class BuildProcess {
+/**
+ * Runs a build tool as a process of its own, quietly.
+ *
+ * @param program as on the PATH; its wrapper in a project has a "w" at the end
+ */
+record BuildProcess(Console console, String program) {
   private static final int MAX_LINES = 15;
 
   /** On Windows, the file without an extension is a shell script that cannot be started. */
   private static final List<String> EXTENSIONS =
       Platform.IS_WINDOWS ? List.of(".cmd", ".bat", ".exe") : List.of("");
-
-  private final Console console;
-  private final String program;
-
-  /**
-   * Names a tool.
-   *
-   * @param program as on the PATH; its wrapper in a project has a "w" at the end
-   */
-  BuildProcess(Console console, String program) {
-    this.console = console;
-    this.program = program;
-  }
 
   /** What a tool has printed. */
   record Output(int exitCode, List<String> lines) {

@@ -20,7 +20,6 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -83,50 +82,30 @@ public final class JavaSource {
     return compiled;
   }
 
-  /** A compiled source. It has the same files in a local run as on a drone. */
-  public final class Compiled {
-    private final Path root;
-    private final List<Path> otherSources;
-    private final Optional<String> defaultClass;
-    private final Map<String, byte[]> classes;
-    private final Map<String, Path> files;
-    private final List<String> dependencies;
-    private final List<Path> libraries;
-
-    private Compiled(
-        SourceTree sources,
-        Optional<String> defaultClass,
-        Map<String, byte[]> classes,
-        Map<String, Path> files,
-        List<String> dependencies,
-        List<Path> libraries) {
-      this.root = sources.root();
-      this.otherSources = sources.others();
-      this.defaultClass = defaultClass;
-      this.classes = classes;
-      this.files = files;
-      this.dependencies = dependencies;
-      this.libraries = libraries;
-    }
+  /**
+   * A compiled source. It has the same files in a local run as on a drone.
+   *
+   * @param root the absolute path of the folder in which the packages start
+   * @param files the files that travel with the test, by their names on its class path
+   */
+  public record Compiled(
+      Path file,
+      Path root,
+      List<Path> otherSources,
+      Optional<String> defaultClass,
+      Map<String, byte[]> classes,
+      Map<String, Path> files,
+      List<String> dependencies,
+      List<Path> libraries) {
 
     /** Returns the test's source file, and those whose classes it uses. */
     public List<Path> sources() {
       return Stream.concat(Stream.of(file), otherSources.stream()).toList();
     }
 
-    /** Returns the absolute path of the folder in which the packages start. */
-    public Path root() {
-      return root;
-    }
-
     /** Returns a file's path from the {@link #root}, with slashes. */
     public String pathFromRoot(Path path) {
       return Platform.portable(root.relativize(path.toAbsolutePath().normalize()).toString());
-    }
-
-    /** Returns the files that travel with the test, by their names on its class path. */
-    public Map<String, Path> files() {
-      return Collections.unmodifiableMap(files);
     }
 
     /** Returns a loader for a local run. */
@@ -200,7 +179,14 @@ public final class JavaSource {
       requireNoErrors(diagnostics);
       Map<String, Path> files = TravellingFiles.of(file, directives.files(), read, sources.root());
       return new Compiled(
-          sources, defaultClass, memory.classes(), files, directives.dependencies(), libraries);
+          file,
+          sources.root(),
+          sources.others(),
+          defaultClass,
+          memory.classes(),
+          files,
+          directives.dependencies(),
+          libraries);
     } catch (IOException e) {
       throw new UncheckedIOException("compiling " + file, e);
     }

@@ -19,14 +19,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** Resolves the command line's TEST argument. */
-public final class TestArgument {
-  private final Console console;
-  private final MavenOptions maven;
-
-  public TestArgument(Console console, MavenOptions maven) {
-    this.console = console;
-    this.maven = maven;
-  }
+public record TestArgument(Console console, MavenOptions maven) {
 
   /** Returns a loader for a test. Sources are compiled immediately. */
   public TestLoader loader(String test) throws CliException, InterruptedException {
