@@ -22,12 +22,15 @@ import io.orcastrike.cli.command.ReportCommand;
 import io.orcastrike.cli.command.RunCommand;
 import io.orcastrike.cli.command.SinkCommand;
 import io.orcastrike.cli.option.BuildSettings;
+import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.Configuration;
+import io.orcastrike.cli.option.ConfigurationPrinter;
 import io.orcastrike.cli.option.DurationConverter;
 import io.orcastrike.cli.option.EmptyOptions;
 import io.orcastrike.cli.option.LossPolicyConverter;
 import io.orcastrike.cli.option.OutputOptions;
 import io.orcastrike.cli.process.CliException;
+import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.process.TestErrorExplainer;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.config.LossPolicy;
@@ -37,6 +40,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -44,6 +48,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -138,9 +143,34 @@ final class Cli {
     EmptyOptions.check(configuration, parsed);
     CommandSpec command = parsed.asCommandLineList().getLast().getCommandSpec();
     configuration.warnings(command).forEach(warning -> error("warning: " + warning));
-    return clearFolder(command)
-        ? new CommandLine.RunLast().execute(parsed)
-        : Verdict.USAGE.exitCode();
+    if (!clearFolder(command)) {
+      return Verdict.USAGE.exitCode();
+    }
+    Optional<OutputOptions> output = options(command, OutputOptions.class);
+    if (output.filter(it -> it.showConfig).isPresent()) {
+      return showConfig(command.commandLine(), configuration);
+    }
+    options(command, CommonOptions.class).ifPresent(it -> LogbackSetup.verbose(it.verbose));
+    output.ifPresent(it -> console.screen().quiet(it.quiet));
+    return new CommandLine.RunLast().execute(parsed);
+  }
+
+  /** Returns a group of options, if the command has it. */
+  private static <T> Optional<T> options(CommandSpec command, Class<T> type) {
+    return command.mixins().values().stream()
+        .map(CommandSpec::userObject)
+        .filter(type::isInstance)
+        .map(type::cast)
+        .findFirst();
+  }
+
+  private int showConfig(CommandLine command, Configuration configuration) {
+    try {
+      console.print(ConfigurationPrinter.text(command.getParseResult(), configuration));
+      return 0;
+    } catch (CliException e) {
+      throw new CommandLine.ExecutionException(command, e.getMessage(), e);
+    }
   }
 
   /**
@@ -149,20 +179,17 @@ final class Cli {
    * @return false if the folder was refused, and the reason printed
    */
   private boolean clearFolder(CommandSpec command) {
-    for (CommandSpec mixin : command.mixins().values()) {
-      if (mixin.userObject() instanceof OutputOptions output
-          && output.out != null
-          && !output.showConfig
-          && !command.commandLine().isUsageHelpRequested()) {
-        try {
-          ResultFolder.clear(console.directory().resolve(output.out));
-        } catch (UncheckedIOException e) {
-          error("orca: " + TestErrorExplainer.ofFolder(e).getMessage());
-          return false;
-        }
-      }
+    Optional<Path> folder =
+        options(command, OutputOptions.class)
+            .filter(it -> !it.showConfig && !command.commandLine().isUsageHelpRequested())
+            .map(it -> it.out);
+    try {
+      folder.map(console.directory()::resolve).ifPresent(ResultFolder::clear);
+      return true;
+    } catch (UncheckedIOException e) {
+      error("orca: " + TestErrorExplainer.ofFolder(e).getMessage());
+      return false;
     }
-    return true;
   }
 
   /** Returns an error code instead of success if printing failed. */
@@ -185,6 +212,7 @@ final class Cli {
       commands.keySet().retainAll(Set.of(asked));
     }
     commands.forEach((name, command) -> line.addSubcommand(name, command.get()));
+    addHelp(line);
     line.registerConverter(Duration.class, new DurationConverter());
     line.registerConverter(LossPolicy.class, new LossPolicyConverter());
     line.setDefaultValueProvider(configuration::defaultValue);
@@ -213,9 +241,16 @@ final class Cli {
     return line;
   }
 
+  /** Gives a command and all below it --help and --version. Their synopses start with examples. */
+  private static void addHelp(CommandLine command) {
+    command.getCommandSpec().mixinStandardHelpOptions(true);
+    command.getCommandSpec().usageMessage().synopsisHeading("Examples:%n");
+    command.getSubcommands().values().forEach(Cli::addHelp);
+  }
+
   private Map<String, Supplier<Object>> commands(Configuration configuration) {
     Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
-    commands.put("demo", () -> new DemoCommand(console, configuration));
+    commands.put("demo", () -> new DemoCommand(console));
     commands.put("new", () -> new NewCommand(console));
     commands.put("import", () -> new ImportCommand(console));
     commands.put("check", () -> new CheckCommand(console, configuration));
@@ -350,10 +385,8 @@ final class Cli {
 
   @Command(
       name = "orca",
-      mixinStandardHelpOptions = true,
       versionProvider = Version.class,
       header = "Runs load tests written in plain Java, on one machine or many.",
-      synopsisHeading = "Examples:%n",
       customSynopsis = {
         "",
         "  orca demo                                 load test a demo shop for 20 s",

@@ -387,7 +387,7 @@ class BaselineTest {
         RunReportData.toBuilder(report)
             .info(RunInfoData.toBuilder(report.info()).launch(launch).build())
             .build();
-    Runner runner = new Runner(console.console(), output, options);
+    Runner runner = new Runner(console.console(), output, options, false);
     RunFiles files = runner.newFiles();
     files.store().conclude(launched, Deliveries.NONE);
     return runner.finish(

@@ -86,7 +86,7 @@ class EndingTest {
     TestConsole console = new TestConsole();
     OutputOptions output = new OutputOptions();
     output.out = out;
-    Runner runner = new Runner(console.console(), output, baseline);
+    Runner runner = new Runner(console.console(), output, baseline, false);
     RunFiles files = runner.newFiles();
     RunOutcome told = files.store().conclude(report, deliveries);
     Conclusion conclusion = files.store().conclusion(report, deliveries);

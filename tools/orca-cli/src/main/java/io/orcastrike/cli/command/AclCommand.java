@@ -11,7 +11,6 @@ import picocli.CommandLine.Option;
 /** {@code orca acl}. */
 @Command(
     name = "acl",
-    mixinStandardHelpOptions = true,
     header = "Prints a least-privilege Redis ACL rule for a leader or a drone.",
     customSynopsis = {
       "",
@@ -20,7 +19,6 @@ import picocli.CommandLine.Option;
       "",
       "orca acl [OPTIONS]",
     },
-    synopsisHeading = "Examples:%n",
     footer = {"", "The rule contains only the SHA-256 hash of the password."})
 public final class AclCommand implements Callable<Integer> {
   /** A side of the protocol. */

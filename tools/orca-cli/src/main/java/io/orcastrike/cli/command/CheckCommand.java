@@ -17,7 +17,6 @@ import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.option.MavenOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.ExitGuard;
-import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.process.TestErrorExplainer;
 import io.orcastrike.cli.source.SwarmTestArgument;
 import io.orcastrike.cli.source.TestArgument;
@@ -62,9 +61,7 @@ import picocli.CommandLine.Parameters;
 /** {@code orca check}. */
 @Command(
     name = "check",
-    mixinStandardHelpOptions = true,
     header = "Shows what a load test would do, without running it.",
-    synopsisHeading = "Examples:%n",
     customSynopsis = {
       "",
       "  orca check samples/shop                      chart the load over time",
@@ -129,7 +126,6 @@ public final class CheckCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CliException, InterruptedException {
-    LogbackSetup.verbose(common.verbose);
     configuration
         .map("param", parameters.keySet())
         .forEach((name, value) -> parameters.put(name, value.text()));
@@ -192,18 +188,14 @@ public final class CheckCommand implements Callable<Integer> {
       describe(loader, given, files);
       hints.print(given.asked());
       return Verdict.PASSED.exitCode();
-    } catch (TestNotFoundException e) {
-      throw TestErrorExplainer.of(e);
     } catch (DebugRun.NoSuchIterationException e) {
       throw CliException.of(
           String.valueOf(e.getMessage()),
           String.valueOf(from),
           "a typo, or the result of another run",
           "an iteration from the run's report, under Errors or Slowest iterations");
-    } catch (RuntimeException e) {
+    } catch (TestNotFoundException | RuntimeException | Error e) {
       throw TestErrorExplainer.of(test, e);
-    } catch (Error e) {
-      throw TestErrorExplainer.of(e);
     }
   }
 
@@ -301,9 +293,10 @@ public final class CheckCommand implements Callable<Integer> {
                   workload.planned().isPresent()
                       ? Formats.count(workload.planned().getAsLong()) + " iterations"
                       : "as many iterations as the users can run"));
-      lines.add("  " + mix(Inspection.workloads(plan).get(i)));
-      if (Inspection.workloads(plan).get(i).startsLater()) {
-        lines.add("  " + TerminalText.harmless(start(Inspection.workloads(plan).get(i))));
+      Workload planned = Inspection.workloads(plan).get(i);
+      lines.add("  " + mix(planned));
+      if (planned.startsLater()) {
+        lines.add("  " + TerminalText.harmless(start(planned)));
       }
       lines.addAll(TextChart.lines(workload, capabilities));
       workload

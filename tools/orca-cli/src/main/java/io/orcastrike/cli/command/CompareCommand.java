@@ -3,7 +3,6 @@ package io.orcastrike.cli.command;
 import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.CompareOptions;
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.report.ResultFormats;
 import io.orcastrike.report.TextSummary;
@@ -29,9 +28,7 @@ import picocli.CommandLine.Parameters;
 /** {@code orca compare}. */
 @Command(
     name = "compare",
-    mixinStandardHelpOptions = true,
     header = "Compares runs and reports regressions.",
-    synopsisHeading = "Examples:%n",
     customSynopsis = {
       "",
       "  orca compare orca-out/20261122-180000-7f3a orca-out/20261123-180000-04bc",
@@ -83,7 +80,6 @@ public final class CompareCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CliException {
-    LogbackSetup.verbose(common.verbose);
     CompareSettings settings = options.settings();
     List<StoredResult> earlier = StoredResult.readAll(console, before);
     List<StoredResult> later = StoredResult.readAll(console, after);

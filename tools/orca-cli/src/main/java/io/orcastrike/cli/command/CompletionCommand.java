@@ -10,9 +10,7 @@ import picocli.CommandLine.Spec;
 /** {@code orca completion}. */
 @Command(
     name = "completion",
-    mixinStandardHelpOptions = true,
     header = "Prints a script that completes commands and options in bash and zsh.",
-    synopsisHeading = "Examples:%n",
     customSynopsis = {
       "",
       "  source <(orca completion)                    for this shell",

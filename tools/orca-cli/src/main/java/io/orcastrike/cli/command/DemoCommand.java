@@ -1,14 +1,12 @@
 package io.orcastrike.cli.command;
 
 import io.orcastrike.api.Parameters;
+import io.orcastrike.cli.option.BaselineOptions;
 import io.orcastrike.cli.option.CommonOptions;
-import io.orcastrike.cli.option.Configuration;
-import io.orcastrike.cli.option.ConfigurationPrinter;
 import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.option.OutputOptions;
 import io.orcastrike.cli.option.ValidityOptions;
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.cli.terminal.LatencyExplanation;
 import io.orcastrike.core.Orca;
@@ -33,16 +31,12 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code orca demo}. */
 @Command(
     name = "demo",
-    mixinStandardHelpOptions = true,
     header = "Starts a demo shop and load tests it with three drones for 20 s.",
-    synopsisHeading = "Examples:%n",
     customSynopsis = {
       "",
       "  orca demo                  a healthy shop",
@@ -62,9 +56,6 @@ public final class DemoCommand implements Callable<Integer> {
   private record Next(String advice, String command) {}
 
   private final Console console;
-  private final Configuration configuration;
-
-  @Spec private CommandSpec spec;
 
   @Option(names = "--stall", paramLabel = "TIME", description = "How long the shop stalls, once.")
   private @Nullable String stall;
@@ -87,20 +78,12 @@ public final class DemoCommand implements Callable<Integer> {
   @Mixin private OutputOptions output = new OutputOptions();
   @Mixin private CommonOptions common = new CommonOptions();
 
-  @SuppressWarnings("NullAway.Init") // picocli sets the spec
-  public DemoCommand(Console console, Configuration configuration) {
+  public DemoCommand(Console console) {
     this.console = console;
-    this.configuration = configuration;
   }
 
   @Override
   public Integer call() throws CliException, InterruptedException, IOException {
-    if (output.showConfig) {
-      console.print(ConfigurationPrinter.text(spec.commandLine().getParseResult(), configuration));
-      return 0;
-    }
-    LogbackSetup.verbose(common.verbose);
-    console.screen().quiet(output.quiet);
     LoadOptions load = new LoadOptions();
     load.validity = validity;
     setParameter(load.parameters, "rate", rate);
@@ -151,8 +134,7 @@ public final class DemoCommand implements Callable<Integer> {
         Orca.test(loader, loader.name()).drones(3).launch(Launch.by(Launch.Tool.COMMAND_LINE));
     probes.forEach(builder::probe);
     load.applyTo(builder, loader.name());
-    return new Runner(console, output)
-        .verbose(common.verbose)
+    return new Runner(console, output, new BaselineOptions(), common.verbose)
         .run(builder, loader.name(), (report, summary) -> guide(report, summary, next));
   }
 

@@ -41,7 +41,6 @@ import picocli.CommandLine.Option;
 /** {@code orca drone}. */
 @Command(
     name = "drone",
-    mixinStandardHelpOptions = true,
     header = "Joins runs and generates its share of their load, until it is stopped.",
     customSynopsis = {
       "",
@@ -53,7 +52,6 @@ import picocli.CommandLine.Option;
       "",
       "orca drone [OPTIONS]",
     },
-    synopsisHeading = "Examples:%n",
     footer = {
       "",
       "Test secrets are read from this drone's ORCA_SECRET_<NAME>, _FILE or ORCA_SECRETS_FOLDER.",

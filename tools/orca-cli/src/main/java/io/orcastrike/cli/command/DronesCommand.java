@@ -10,7 +10,6 @@ import io.orcastrike.cli.option.PluginOptions;
 import io.orcastrike.cli.option.SwarmOptions;
 import io.orcastrike.cli.option.TeamOptions;
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.config.DroneInfo;
@@ -37,7 +36,6 @@ import picocli.CommandLine.Option;
 /** {@code orca drones}. */
 @Command(
     name = "drones",
-    mixinStandardHelpOptions = true,
     header = "Lists the drones of a swarm, and the runs that hold them or wait for them.",
     customSynopsis = {
       "",
@@ -46,7 +44,6 @@ import picocli.CommandLine.Option;
       "",
       "orca drones [OPTIONS]",
     },
-    synopsisHeading = "Examples:%n",
     footer = {
       "",
       "It asks as a leader does, so it needs a leader's Redis user and key.",
@@ -69,7 +66,7 @@ public final class DronesCommand implements Callable<Integer> {
 
   @Mixin private SwarmOptions swarms = new SwarmOptions();
   @Mixin private PluginOptions plugins = new PluginOptions();
-  @Mixin private CommonOptions common = new CommonOptions();
+  @Mixin CommonOptions common = new CommonOptions(); // applied by Cli
 
   public DronesCommand(Console console) {
     this.console = console;
@@ -77,7 +74,6 @@ public final class DronesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CliException, InterruptedException {
-    LogbackSetup.verbose(common.verbose);
     SwarmConnector connector = new SwarmConnector(console, swarms, plugins);
     SwarmInfo swarm;
     try (Transport transport = connector.connectSigning(key, CONNECT_WITHIN)) {

@@ -17,9 +17,7 @@ import picocli.CommandLine.Parameters;
 /** {@code orca es}: prepares Elasticsearch to receive results. */
 @Command(
     name = "es",
-    mixinStandardHelpOptions = true,
     header = "Prepares Elasticsearch to store results.",
-    synopsisHeading = "Examples:%n",
     customSynopsis = {
       "",
       "  orca es setup https://localhost:9200",
@@ -31,9 +29,7 @@ public final class EsCommand {
   /** {@code orca es setup}. */
   @Command(
       name = "setup",
-      mixinStandardHelpOptions = true,
       header = "Installs the index templates that define the mappings and retention of results.",
-      synopsisHeading = "Examples:%n",
       customSynopsis = {
         "",
         "  ORCA_ES_API_KEY=… orca es setup https://es:9200",

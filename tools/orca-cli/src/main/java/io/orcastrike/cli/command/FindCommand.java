@@ -2,7 +2,6 @@ package io.orcastrike.cli.command;
 
 import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.Configuration;
-import io.orcastrike.cli.option.ConfigurationPrinter;
 import io.orcastrike.cli.option.DronesOption;
 import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.option.MavenOptions;
@@ -13,7 +12,6 @@ import io.orcastrike.cli.option.SwarmOptions;
 import io.orcastrike.cli.option.TeamOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.ExitGuard;
-import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.process.SignalHandler;
 import io.orcastrike.cli.process.SuspensionWatch;
 import io.orcastrike.cli.process.TestErrorExplainer;
@@ -50,14 +48,11 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code orca find}. */
 @Command(
     name = "find",
-    mixinStandardHelpOptions = true,
     header = "Finds the highest rate or number of users that passes the thresholds.",
     customSynopsis = {
       "",
@@ -67,7 +62,6 @@ import picocli.CommandLine.Spec;
       "",
       "orca find [OPTIONS] TEST",
     },
-    synopsisHeading = "Examples:%n",
     footer = {
       "",
       "Each trial is a separate run at a constant load: the total arrival rate or, in a plan",
@@ -82,8 +76,6 @@ public final class FindCommand implements Callable<Integer> {
   private final Console console;
   private final Configuration configuration;
 
-  @Spec private CommandSpec spec;
-
   @Parameters(paramLabel = "TEST", description = RunCommand.TEST)
   private String test = "";
 
@@ -97,7 +89,6 @@ public final class FindCommand implements Callable<Integer> {
   @Mixin private MavenOptions maven = new MavenOptions();
   @Mixin private CommonOptions common = new CommonOptions();
 
-  @SuppressWarnings("NullAway.Init") // picocli sets the spec
   public FindCommand(Console console, Configuration configuration) {
     this.console = console;
     this.configuration = configuration;
@@ -105,10 +96,6 @@ public final class FindCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CliException, InterruptedException {
-    if (output.showConfig) {
-      console.print(ConfigurationPrinter.text(spec.commandLine().getParseResult(), configuration));
-      return 0;
-    }
     if (output.prometheus != null) {
       throw LoadOptions.invalidOption(
           "--prometheus is not supported by orca find, which starts many runs",
@@ -120,8 +107,6 @@ public final class FindCommand implements Callable<Integer> {
           "--from, --to and --hold");
     }
     load.addFrom(configuration);
-    LogbackSetup.verbose(common.verbose);
-    console.screen().quiet(output.quiet);
     return swarms.on == null ? here() : onSwarm();
   }
 
@@ -185,7 +170,8 @@ public final class FindCommand implements Callable<Integer> {
     try (ExitGuard guard = ExitGuard.begin(console.screen())) {
       finder = search.build();
       Trials trials = new Trials(finder, inline, guard);
-      try (SignalHandler signals = SignalHandler.end(trials, console.screen());
+      var target = new SignalHandler.Target(finder::stop, finder::terminate, finder::abort);
+      try (SignalHandler signals = SignalHandler.end(target, console.screen());
           SuspensionWatch watch =
               SuspensionWatch.start(console.clock(), console.screen()::progress)) {
         result = finder.find(trials);
@@ -194,12 +180,8 @@ public final class FindCommand implements Callable<Integer> {
       throw e.error;
     } catch (InvalidSearchException e) {
       throw SearchOptions.explain(e);
-    } catch (TestNotFoundException e) {
-      throw TestErrorExplainer.of(e);
-    } catch (RuntimeException e) {
+    } catch (TestNotFoundException | RuntimeException | Error e) {
       throw TestErrorExplainer.of(test, e);
-    } catch (Error e) {
-      throw TestErrorExplainer.of(e);
     }
     printResult(result);
     return result.verdict().exitCode();
@@ -226,7 +208,7 @@ public final class FindCommand implements Callable<Integer> {
   }
 
   /** Connects the trials to the sinks, the terminal and signals. */
-  private final class Trials implements CapacityFinder.Listener, SignalHandler.Target {
+  private final class Trials implements CapacityFinder.Listener {
     private final CapacityFinder finder;
     private final Optional<InlineBundle> inline;
     private final ExitGuard guard;
@@ -277,21 +259,6 @@ public final class FindCommand implements Callable<Integer> {
     @Override
     public void finished(int number, Capacity.Trial trial) {
       console.screen().line(ProgressLog.line(number, trial));
-    }
-
-    @Override
-    public void stop(String reason) {
-      finder.stop(reason);
-    }
-
-    @Override
-    public void abort(String reason) {
-      finder.abort(reason);
-    }
-
-    @Override
-    public void terminate(String reason) {
-      finder.terminate(reason);
     }
   }
 

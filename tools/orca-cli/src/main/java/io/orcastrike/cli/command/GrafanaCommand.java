@@ -8,10 +8,8 @@ import picocli.CommandLine.Command;
 /** {@code orca grafana}. */
 @Command(
     name = "grafana",
-    mixinStandardHelpOptions = true,
     header = "Prints a Grafana dashboard for Prometheus.",
     description = "It shows the metrics that --otlp pushes, not those that --prometheus serves.",
-    synopsisHeading = "Examples:%n",
     customSynopsis = {"", "  orca grafana > orca.json", "", "orca grafana"})
 public final class GrafanaCommand implements Callable<Integer> {
   private final Console console;

@@ -4,7 +4,6 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.source.ProjectTemplate;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.internal.net.TimeLimit;
@@ -30,9 +29,7 @@ import picocli.CommandLine.Parameters;
 /** {@code orca import}. */
 @Command(
     name = "import",
-    mixinStandardHelpOptions = true,
     header = "Generates a load test from a browser recording.",
-    synopsisHeading = "Examples:%n",
     customSynopsis = {
       "",
       "  orca import visit.har                      creates VisitTest.java",
@@ -79,7 +76,7 @@ public final class ImportCommand implements Callable<Integer> {
   @Option(names = "--resources", description = "Load pages with their images, scripts and styles.")
   private boolean resources;
 
-  @Mixin private CommonOptions common = new CommonOptions();
+  @Mixin CommonOptions common = new CommonOptions(); // applied by Cli
 
   public ImportCommand(Console console) {
     this.console = console;
@@ -87,7 +84,6 @@ public final class ImportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CliException, InterruptedException {
-    LogbackSetup.verbose(common.verbose);
     if ((har == null) == (curl == null)) {
       throw LoadOptions.invalidOption("specify either FILE or --curl", "orca import --help");
     }

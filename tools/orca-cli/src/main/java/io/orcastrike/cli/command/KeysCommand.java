@@ -16,7 +16,6 @@ import picocli.CommandLine.Parameters;
 /** {@code orca keys}. */
 @Command(
     name = "keys",
-    mixinStandardHelpOptions = true,
     header = "Generates a key pair that authenticates a leader to drones.",
     customSynopsis = {
       "",
@@ -25,8 +24,7 @@ import picocli.CommandLine.Parameters;
       "  orca drone --on … --allow /tests --trust leader.pub",
       "",
       "orca keys NAME",
-    },
-    synopsisHeading = "Examples:%n")
+    })
 public final class KeysCommand implements Callable<Integer> {
   private final Console console;
 

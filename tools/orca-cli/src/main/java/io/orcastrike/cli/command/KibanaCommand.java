@@ -16,9 +16,7 @@ import picocli.CommandLine.Parameters;
 /** {@code orca kibana}: dashboards for the results in Elasticsearch. */
 @Command(
     name = "kibana",
-    mixinStandardHelpOptions = true,
     header = "Installs or exports the result dashboards.",
-    synopsisHeading = "Examples:%n",
     customSynopsis = {
       "",
       "  orca kibana install http://localhost:5601",
@@ -31,9 +29,7 @@ public final class KibanaCommand {
   /** {@code orca kibana install}. */
   @Command(
       name = "install",
-      mixinStandardHelpOptions = true,
       header = "Imports the dashboards, replacing older versions.",
-      synopsisHeading = "Examples:%n",
       customSynopsis = {
         "",
         "  ORCA_ES_API_KEY=… orca kibana install https://kibana:5601",
@@ -72,9 +68,7 @@ public final class KibanaCommand {
   /** {@code orca kibana export}. */
   @Command(
       name = "export",
-      mixinStandardHelpOptions = true,
       header = "Prints the dashboards as the file that Kibana imports under Saved Objects.",
-      synopsisHeading = "Examples:%n",
       customSynopsis = {"", "  orca kibana export > orca.ndjson", "", "orca kibana export"})
   public static final class Export implements Callable<Integer> {
     private final Console console;

@@ -10,9 +10,7 @@ import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.option.MavenOptions;
 import io.orcastrike.cli.option.ProbeOptions;
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.process.SignalHandler;
-import io.orcastrike.cli.process.TestErrorExplainer;
 import io.orcastrike.cli.source.JavaSource;
 import io.orcastrike.cli.source.SwarmTestArgument;
 import io.orcastrike.cli.terminal.Console;
@@ -26,7 +24,6 @@ import io.orcastrike.result.Launch;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.Commands;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -52,9 +49,7 @@ import picocli.CommandLine.Parameters;
 /** {@code orca kubernetes}: load tests in a cluster. */
 @Command(
     name = "kubernetes",
-    mixinStandardHelpOptions = true,
     header = "Runs load tests in a Kubernetes cluster.",
-    synopsisHeading = "Examples:%n",
     customSynopsis = {
       "",
       "  orca kubernetes run ShopTest.java --drones 8 --image registry.acme.com/orca:0.1.0",
@@ -66,9 +61,7 @@ public final class KubernetesCommand {
   /** {@code orca kubernetes run}. */
   @Command(
       name = "run",
-      mixinStandardHelpOptions = true,
       header = "Runs a load test in the current kubectl cluster and downloads the results.",
-      synopsisHeading = "Examples:%n",
       customSynopsis = {
         "",
         "  orca kubernetes run ShopTest.java --drones 8 --image registry.acme.com/orca:0.1.0",
@@ -163,7 +156,6 @@ public final class KubernetesCommand {
 
     @Override
     public Integer call() throws CliException, InterruptedException {
-      LogbackSetup.verbose(common.verbose);
       load.addFrom(configuration);
       LoadOptions.checkNames("--param", load.parameters, test);
       if (drones < 1) {
@@ -180,7 +172,7 @@ public final class KubernetesCommand {
       boolean terminal = console.screenCapabilities().terminal();
       Kubectl kubectl = new Kubectl(context, namespace);
       Path place = console.directory().resolve(folder);
-      try (ResultFolder claimed = out == null ? null : claim(place);
+      try (ResultFolder claimed = Runner.claimFolder(console, out);
           ClusterRun run = new ClusterRun(kubectl, console, name)) {
         RunObjects objects = objects(name).drones(drones).both(maven.words()).lead(load.words());
         objects
@@ -201,14 +193,6 @@ public final class KubernetesCommand {
         }
       } catch (IOException e) {
         throw new CliException(Verdict.NOT_COMPLETED, String.valueOf(e.getMessage()), e);
-      }
-    }
-
-    private static ResultFolder claim(Path folder) throws CliException {
-      try {
-        return ResultFolder.claim(folder);
-      } catch (UncheckedIOException e) {
-        throw TestErrorExplainer.ofFolder(e);
       }
     }
 

@@ -4,7 +4,6 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.cli.option.BaselineOptions;
 import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.Configuration;
-import io.orcastrike.cli.option.ConfigurationPrinter;
 import io.orcastrike.cli.option.LaunchOptions;
 import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.option.MavenOptions;
@@ -13,7 +12,6 @@ import io.orcastrike.cli.option.ProbeOptions;
 import io.orcastrike.cli.option.SwarmOptions;
 import io.orcastrike.cli.option.TeamOptions;
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.process.TestErrorExplainer;
 import io.orcastrike.cli.source.BuildAge;
 import io.orcastrike.cli.source.BundleSaver;
@@ -35,15 +33,12 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code orca lead}. */
 @Command(
     name = "lead",
-    mixinStandardHelpOptions = true,
     header = "Leads a load test on a swarm of drones, connected through Redis or a plug-in.",
     customSynopsis = {
       "",
@@ -52,7 +47,6 @@ import picocli.CommandLine.Spec;
       "",
       "orca lead [OPTIONS] TEST",
     },
-    synopsisHeading = "Examples:%n",
     footer = {
       "",
       "Each drone loads the test from a Maven repository or the same path, if its --allow permits;",
@@ -64,8 +58,6 @@ import picocli.CommandLine.Spec;
 public final class LeadCommand implements Callable<Integer> {
   private final Console console;
   private final Configuration configuration;
-
-  @Spec private CommandSpec spec;
 
   @Parameters(
       paramLabel = "TEST",
@@ -100,7 +92,6 @@ public final class LeadCommand implements Callable<Integer> {
   @Mixin private LaunchOptions launch = new LaunchOptions();
   @Mixin private CommonOptions common = new CommonOptions();
 
-  @SuppressWarnings("NullAway.Init") // picocli sets the spec
   public LeadCommand(Console console, Configuration configuration) {
     this.console = console;
     this.configuration = configuration;
@@ -108,16 +99,10 @@ public final class LeadCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CliException, InterruptedException {
-    if (output.showConfig) {
-      console.print(ConfigurationPrinter.text(spec.commandLine().getParseResult(), configuration));
-      return 0;
-    }
     if (fetchWithin != null && output.out == null) {
       throw LoadOptions.invalidOption("--fetch-within requires --out", "--out results");
     }
     load.addFrom(configuration);
-    LogbackSetup.verbose(common.verbose);
-    console.screen().quiet(output.quiet);
     SwarmConnector found = new SwarmConnector(console, swarms, output.sinks.plugins);
     try (Transport transport = found.connectToLead(team)) {
       Swarm swarm = found.swarm(transport);
@@ -161,8 +146,7 @@ public final class LeadCommand implements Callable<Integer> {
       console.screen().line("the results will wait up to %s to be fetched".formatted(time));
     }
     int exitCode =
-        new Runner(console, output, baseline)
-            .verbose(common.verbose)
+        new Runner(console, output, baseline, common.verbose)
             .run(builder, test, (report, summary) -> summary.warnings(warnings));
     if (fetchWithin != null && output.out != null) {
       ResultsPickup.await(console.directory().resolve(output.out), fetchWithin);

@@ -2,7 +2,6 @@ package io.orcastrike.cli.command;
 
 import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.source.OwnRepository;
 import io.orcastrike.cli.source.ProjectTemplate;
 import io.orcastrike.cli.source.ProjectTemplate.Protocol;
@@ -24,9 +23,7 @@ import picocli.CommandLine.Parameters;
 /** {@code orca new}. */
 @Command(
     name = "new",
-    mixinStandardHelpOptions = true,
     header = "Creates a Maven or Gradle project with a load test and its JUnit test.",
-    synopsisHeading = "Examples:%n",
     customSynopsis = {
       "",
       "  orca new shop-load          creates the folder shop-load",
@@ -55,7 +52,7 @@ public final class NewCommand implements Callable<Integer> {
           "Get Orca from this Maven repository, instead of copying its jars into the project.")
   private @Nullable String repository;
 
-  @Mixin private CommonOptions common = new CommonOptions();
+  @Mixin CommonOptions common = new CommonOptions(); // applied by Cli
 
   public NewCommand(Console console) {
     this.console = console;
@@ -63,7 +60,6 @@ public final class NewCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CliException {
-    LogbackSetup.verbose(common.verbose);
     if (!name.matches("[a-z][a-z0-9]*(-[a-z0-9]+)*")) {
       throw CliException.of(
           "project name must consist of lowercase letters, digits and hyphens, was \"%s\""

@@ -3,7 +3,6 @@ package io.orcastrike.cli.command;
 import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.MavenOptions;
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.process.TestErrorExplainer;
 import io.orcastrike.cli.source.SwarmTestArgument;
 import io.orcastrike.cli.terminal.Console;
@@ -36,9 +35,7 @@ import picocli.CommandLine.Parameters;
 /** {@code orca report}. */
 @Command(
     name = "report",
-    mixinStandardHelpOptions = true,
     header = "Shows the answer of a stored run, and writes its report again.",
-    synopsisHeading = "Examples:%n",
     customSynopsis = {
       "",
       "  orca report orca-out/20261122-180000-7f3a     writes report.html into the run's folder",
@@ -70,7 +67,6 @@ public final class ReportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CliException, InterruptedException {
-    LogbackSetup.verbose(common.verbose);
     Path folder = console.directory().resolve(given);
     if (StoredResult.isPending(folder)) {
       finish(folder);
@@ -107,9 +103,7 @@ public final class ReportCommand implements Callable<Integer> {
       }
     } catch (IOException e) {
       throw explain(folder, e);
-    } catch (TestNotFoundException e) {
-      throw TestErrorExplainer.of(e);
-    } catch (RuntimeException e) {
+    } catch (TestNotFoundException | RuntimeException e) {
       throw TestErrorExplainer.of(folder.toString(), e);
     }
   }

@@ -3,7 +3,6 @@ package io.orcastrike.cli.command;
 import io.orcastrike.cli.option.BaselineOptions;
 import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.Configuration;
-import io.orcastrike.cli.option.ConfigurationPrinter;
 import io.orcastrike.cli.option.DronesOption;
 import io.orcastrike.cli.option.LaunchOptions;
 import io.orcastrike.cli.option.LoadOptions;
@@ -12,7 +11,6 @@ import io.orcastrike.cli.option.OutputOptions;
 import io.orcastrike.cli.option.ProbeOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.HttpLog;
-import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.source.TestArgument;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.Orca;
@@ -21,15 +19,12 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code orca run}. */
 @Command(
     name = "run",
-    mixinStandardHelpOptions = true,
     header = "Runs a load test on this machine, and writes a report.",
     customSynopsis = {
       "",
@@ -43,7 +38,6 @@ import picocli.CommandLine.Spec;
       "",
       "orca run [OPTIONS] TEST",
     },
-    synopsisHeading = "Examples:%n",
     footer = {
       "",
       "Options are read from flags, then ORCA_<OPTION> (ORCA_DRONES=3, ORCA_PARAM_rate=200), then",
@@ -64,8 +58,6 @@ public final class RunCommand implements Callable<Integer> {
 
   private final Console console;
   private final Configuration configuration;
-
-  @Spec private CommandSpec spec;
 
   @Parameters(paramLabel = "TEST", description = TEST)
   private String test = "";
@@ -90,7 +82,6 @@ public final class RunCommand implements Callable<Integer> {
   @Mixin private LaunchOptions launch = new LaunchOptions();
   @Mixin private CommonOptions common = new CommonOptions();
 
-  @SuppressWarnings("NullAway.Init") // picocli sets the spec
   public RunCommand(Console console, Configuration configuration) {
     this.console = console;
     this.configuration = configuration;
@@ -98,13 +89,7 @@ public final class RunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CliException, InterruptedException {
-    if (output.showConfig) {
-      console.print(ConfigurationPrinter.text(spec.commandLine().getParseResult(), configuration));
-      return 0;
-    }
     load.addFrom(configuration);
-    LogbackSetup.verbose(common.verbose);
-    console.screen().quiet(output.quiet);
     Orca.Builder builder = Orca.test(new TestArgument(console, maven).loader(test), test);
     load.applyTo(builder, test);
     drones.applyTo(builder, test);
@@ -115,7 +100,7 @@ public final class RunCommand implements Callable<Integer> {
     }
     try (HttpLog log =
         httpLog == null ? null : HttpLog.open(console.directory().resolve(httpLog))) {
-      return new Runner(console, output, baseline).verbose(common.verbose).run(builder, test);
+      return new Runner(console, output, baseline, common.verbose).run(builder, test);
     }
   }
 }

@@ -29,6 +29,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.wording.Commands;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -39,19 +40,18 @@ final class Runner {
   private final Console console;
   private final OutputOptions output;
   private final Optional<Baseline> baseline;
+  private final boolean isVerbose;
 
-  private boolean isVerbose;
-
-  Runner(Console console, OutputOptions output) {
+  /**
+   * Creates a runner that also compares the run with a baseline, if requested.
+   *
+   * @param isVerbose whether the tables are printed before the answer
+   */
+  Runner(Console console, OutputOptions output, BaselineOptions options, boolean isVerbose)
+      throws CliException {
     this.console = console;
     this.output = output;
-    this.baseline = Optional.empty();
-  }
-
-  /** Creates a runner that also compares the run with a baseline, if requested. */
-  Runner(Console console, OutputOptions output, BaselineOptions options) throws CliException {
-    this.console = console;
-    this.output = output;
+    this.isVerbose = isVerbose;
     CompareSettings settings = options.compare.settings();
     if ((options.readOnly || options.accept) && options.folder == null) {
       String flag = options.accept ? "--baseline-accept" : "--baseline-read-only";
@@ -63,12 +63,6 @@ final class Runner {
             .map(it -> it.ignoring(options.ignored.toArray(String[]::new)))
             .map(it -> options.readOnly ? it.readOnly() : it)
             .map(it -> options.accept ? it.accepting() : it);
-  }
-
-  /** Sets whether the tables are printed before the answer. */
-  Runner verbose(boolean verbose) {
-    isVerbose = verbose;
-    return this;
   }
 
   /** Runs a test, and returns the exit code. */
@@ -86,17 +80,16 @@ final class Runner {
    */
   int run(Orca.Builder builder, String test, BiConsumer<RunReport, TextSummary> beforeAnswer)
       throws CliException, InterruptedException {
-    try (ResultFolder claimed = claimFolder()) {
+    try (ResultFolder claimed = claimFolder(console, output.out)) {
       return runInFolder(builder, test, beforeAnswer);
     }
   }
 
   /** Claims the folder that was asked for, if any. */
-  private @Nullable ResultFolder claimFolder() throws CliException {
+  static @Nullable ResultFolder claimFolder(Console console, @Nullable Path out)
+      throws CliException {
     try {
-      return output.out == null
-          ? null
-          : ResultFolder.claim(console.directory().resolve(output.out));
+      return out == null ? null : ResultFolder.claim(console.directory().resolve(out));
     } catch (UncheckedIOException e) {
       throw TestErrorExplainer.ofFolder(e);
     }
@@ -132,7 +125,8 @@ final class Runner {
       guard.guard(run);
       view.ifPresent(page -> page.attach(run::stop, run::abort));
       live.ifPresent(terminal -> terminal.attach(run));
-      try (SignalHandler signals = SignalHandler.end(run, console.screen())) {
+      var target = new SignalHandler.Target(run::stop, run::terminate, run::abort);
+      try (SignalHandler signals = SignalHandler.end(target, console.screen())) {
         RunReport report = await(run);
         Deliveries deliveries = run.deliveries();
         String runId = report.info().runId();
@@ -160,12 +154,8 @@ final class Runner {
   private static Run start(Orca.Builder builder, String test) throws CliException {
     try {
       return builder.jvmWarmUp(JvmWarmUp.CODE_AND_HEAP).start();
-    } catch (TestNotFoundException e) {
-      throw TestErrorExplainer.of(e);
-    } catch (RuntimeException e) {
+    } catch (TestNotFoundException | RuntimeException | Error e) {
       throw TestErrorExplainer.of(test, e);
-    } catch (Error e) {
-      throw TestErrorExplainer.of(e);
     }
   }
 

@@ -4,7 +4,6 @@ import io.orcastrike.cli.option.CommonOptions;
 import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.option.SinkOptions;
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.report.file.Replay;
 import io.orcastrike.result.Delivery;
@@ -21,9 +20,7 @@ import picocli.CommandLine.Parameters;
 /** {@code orca sink}: exports the results of a finished run. */
 @Command(
     name = "sink",
-    mixinStandardHelpOptions = true,
     header = "Sends the results of a finished run to a sink.",
-    synopsisHeading = "Examples:%n",
     customSynopsis = {
       "",
       "  orca sink replay orca-out/20261122-180000-7f3a --sink elasticsearch:https://es:9200",
@@ -35,9 +32,7 @@ public final class SinkCommand {
   /** {@code orca sink replay}. */
   @Command(
       name = "replay",
-      mixinStandardHelpOptions = true,
       header = "Sends a finished run to a sink; existing data is kept.",
-      synopsisHeading = "Examples:%n",
       customSynopsis = {
         "",
         "  orca sink replay orca-out/20261122-180000-7f3a --sink elasticsearch:https://es:9200",
@@ -52,7 +47,7 @@ public final class SinkCommand {
     private Path folder = Path.of("");
 
     @Mixin private SinkOptions sinks = new SinkOptions();
-    @Mixin private CommonOptions common = new CommonOptions();
+    @Mixin CommonOptions common = new CommonOptions(); // applied by Cli
 
     public ReplayCommand(Console console) {
       this.console = console;
@@ -60,7 +55,6 @@ public final class SinkCommand {
 
     @Override
     public Integer call() throws CliException, InterruptedException {
-      LogbackSetup.verbose(common.verbose);
       Path place = console.directory().resolve(folder);
       if (sinks.addresses.isEmpty()) {
         throw LoadOptions.invalidOption(

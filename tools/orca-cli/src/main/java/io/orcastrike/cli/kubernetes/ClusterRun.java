@@ -62,7 +62,7 @@ public final class ClusterRun implements AutoCloseable {
    * owns the rest, so they are deleted with it.
    */
   public synchronized void create(RunObjects objects) throws CliException, InterruptedException {
-    Runtime.getRuntime().addShutdownHook(new Thread(this::delete, "orca-kubernetes-exit"));
+    Runtime.getRuntime().addShutdownHook(new Thread(this::close, "orca-kubernetes-exit"));
     apply(objects.support());
     JsonNode leader = kubectl.ask(objects.leader().toString(), "create", "-o", "json", "-f", "-");
     List<ObjectNode> others = new ArrayList<>(objects.support());
@@ -174,22 +174,10 @@ public final class ClusterRun implements AutoCloseable {
   /** Passes this process's signals on to the leader, until the result is closed. */
   public SignalHandler forwardSignals(String pod) {
     return SignalHandler.end(
-        new SignalHandler.Target() {
-          @Override
-          public void stop(String reason) {
-            Thread.ofVirtual().start(() -> signal(pod, "INT"));
-          }
-
-          @Override
-          public void terminate(String reason) {
-            Thread.ofVirtual().start(() -> signal(pod, "TERM"));
-          }
-
-          @Override
-          public void abort(String reason) {
-            // The leader counts signals too, and aborts at the second.
-          }
-        },
+        new SignalHandler.Target(
+            stop -> Thread.ofVirtual().start(() -> signal(pod, "INT")),
+            terminate -> Thread.ofVirtual().start(() -> signal(pod, "TERM")),
+            abort -> {}), // the leader counts signals too, and aborts at the second
         console.screen());
   }
 
@@ -313,13 +301,9 @@ public final class ClusterRun implements AutoCloseable {
     return tar.exitValue() == 0;
   }
 
-  @Override
-  public void close() {
-    delete();
-  }
-
   /** Synchronized, so that the shutdown hook waits for a creation or deletion in progress. */
-  private synchronized void delete() {
+  @Override
+  public synchronized void close() {
     if (isDeleted) {
       return;
     }

@@ -46,7 +46,7 @@ public final class HeartbeatFile implements AutoCloseable {
    *
    * @param file in an existing folder; null for none
    */
-  static @Nullable public HeartbeatFile start(@Nullable Path file, BooleanSupplier alive)
+  public static @Nullable HeartbeatFile start(@Nullable Path file, BooleanSupplier alive)
       throws CliException {
     return file == null ? null : start(file, alive, EVERY);
   }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /**
  * Ends a run on a signal. The first stops it gracefully with a full result; the second aborts it.
@@ -17,17 +18,14 @@ public final class SignalHandler implements AutoCloseable {
   /** Signals this close together are one: {@code timeout} signals a process and then its group. */
   private static final Duration SAME_SIGNAL = Duration.ofMillis(50);
 
-  /** What is ended. */
-  public interface Target {
-    /** Stops gracefully, without waiting. */
-    void stop(String reason);
-
-    /** Stops in the little time that the process has left, without waiting. */
-    void terminate(String reason);
-
-    /** Interrupts what is already stopping, without waiting. */
-    void abort(String reason);
-  }
+  /**
+   * What is ended. Each action takes the reason, and does not wait.
+   *
+   * @param stop stops gracefully
+   * @param terminate stops in the little time that the process has left
+   * @param abort interrupts what is already stopping
+   */
+  public record Target(Consumer<String> stop, Consumer<String> terminate, Consumer<String> abort) {}
 
   private final Target target;
   private final Screen screen;
@@ -40,29 +38,7 @@ public final class SignalHandler implements AutoCloseable {
     this.screen = screen;
   }
 
-  /** Ends a run on signals until closed. */
-  public static SignalHandler end(Run run, Screen screen) {
-    return end(
-        new Target() {
-          @Override
-          public void stop(String reason) {
-            run.stop(reason);
-          }
-
-          @Override
-          public void abort(String reason) {
-            run.abort(reason);
-          }
-
-          @Override
-          public void terminate(String reason) {
-            run.terminate(reason);
-          }
-        },
-        screen);
-  }
-
-  /** Ends something else on signals until closed. */
+  /** Ends the target on signals until closed. */
   public static SignalHandler end(Target target, Screen screen) {
     SignalHandler handler = new SignalHandler(target, screen);
     handler.signals.listen(handler::received);
@@ -93,7 +69,7 @@ public final class SignalHandler implements AutoCloseable {
             "aborting: interrupting running iterations; press Ctrl-C again to exit without a"
                 + " result");
         stop(name, verdict);
-        target.abort("aborted by SIG" + name);
+        target.abort().accept("aborted by SIG" + name);
       }
       default -> {
         screen.leaving();
@@ -105,9 +81,9 @@ public final class SignalHandler implements AutoCloseable {
   private void stop(String name, Verdict verdict) {
     String reason = "stopped by SIG" + name;
     if (verdict == Verdict.TERMINATED) {
-      target.terminate(reason);
+      target.terminate().accept(reason);
     } else {
-      target.stop(reason);
+      target.stop().accept(reason);
     }
   }
 }

@@ -35,63 +35,47 @@ public final class TestErrorExplainer {
   }
 
   /** Explains why a test did not start. Rethrows what neither author nor user caused. */
-  public static CliException of(String test, RuntimeException thrown) {
-    String message = String.valueOf(thrown.getMessage());
-    if (thrown instanceof InvalidPlanException) {
-      return problem(
-          message,
-          test,
-          "errors in plan()",
-          "fix them, then orca check " + Commands.quote(test),
-          thrown);
-    }
-    if (thrown instanceof PlanPart.UnknownNameException) {
-      return problem(
-          message,
-          "--only",
-          "a typo, or a scenario whose weight is 0",
-          "orca check " + Commands.quote(test),
-          thrown);
-    }
-    if (thrown instanceof ParameterException wrong && wrong.missing().isPresent()) {
-      return problem(
-          message,
-          "the parameters of " + test,
-          "it has no default, and was left out or misspelled",
-          "--param " + Commands.quote(wrong.missing().get() + "=VALUE"),
-          thrown);
-    }
-    if (thrown instanceof ParameterException wrong && wrong.missingSecret().isPresent()) {
-      return problem(
-          message,
-          "the secrets of " + test,
-          "the test reads it, and it is not set here",
-          "set it, then orca check " + Commands.quote(test),
-          thrown);
-    }
-    if (thrown instanceof ParameterException) {
-      return problem(
-          message,
-          "the parameters of " + test,
-          "a typo in a --param, an ORCA_ variable or the --config file",
-          "orca run %s --show-config".formatted(Commands.quote(test)),
-          thrown);
-    }
-    if (place(thrown).isEmpty() && thrown instanceof IllegalArgumentException) {
-      return problem(
-          message,
-          test,
-          "an error in the test or in the files it reads",
-          "fix it, then orca check " + Commands.quote(test),
-          thrown);
-    }
-    if (place(thrown).isEmpty() && thrown instanceof UncheckedIOException unwritable) {
-      return ofFolder(unwritable);
-    }
-    if (place(thrown).isEmpty()) {
-      throw thrown;
-    }
-    return explainException(thrown);
+  public static CliException of(String test, Throwable thrown) {
+    String check = "orca check " + Commands.quote(test);
+    return switch (thrown) {
+      case TestNotFoundException e -> of(e);
+      case InvalidPlanException e ->
+          problem(e, test, "errors in plan()", "fix them, then " + check);
+      case PlanPart.UnknownNameException e ->
+          problem(e, "--only", "a typo, or a scenario whose weight is 0", check);
+      case ParameterException e when e.missing().isPresent() ->
+          problem(
+              e,
+              "the parameters of " + test,
+              "it has no default, and was left out or misspelled",
+              "--param " + Commands.quote(e.missing().orElseThrow() + "=VALUE"));
+      case ParameterException e when e.missingSecret().isPresent() ->
+          problem(
+              e,
+              "the secrets of " + test,
+              "the test reads it, and it is not set here",
+              "set it, then " + check);
+      case ParameterException e ->
+          problem(
+              e,
+              "the parameters of " + test,
+              "a typo in a --param, an ORCA_ variable or the --config file",
+              "orca run %s --show-config".formatted(Commands.quote(test)));
+      case Throwable e when place(e).isPresent() ->
+          problem(
+              "the test threw an exception before the run started: " + TestCodeRunner.reason(e),
+              text(place(e).orElseThrow()),
+              "an error in the test",
+              "-v for the full stack trace",
+              e);
+      case IllegalArgumentException e ->
+          problem(
+              e, test, "an error in the test or in the files it reads", "fix it, then " + check);
+      case UncheckedIOException e -> ofFolder(e);
+      case RuntimeException e -> throw e;
+      case Error e -> throw e;
+      default -> throw new IllegalStateException(thrown);
+    };
   }
 
   /** Explains why a run cannot use its folder. */
@@ -114,21 +98,8 @@ public final class TestErrorExplainer {
         thrown);
   }
 
-  /** Explains why a test did not start. Rethrows errors from outside the test. */
-  public static CliException of(Error thrown) {
-    if (place(thrown).isEmpty()) {
-      throw thrown;
-    }
-    return explainException(thrown);
-  }
-
-  private static CliException explainException(Throwable thrown) {
-    return problem(
-        "the test threw an exception before the run started: " + TestCodeRunner.reason(thrown),
-        place(thrown).map(TestErrorExplainer::text).orElse(""),
-        "an error in the test",
-        "-v for the full stack trace",
-        thrown);
+  private static CliException problem(Throwable thrown, String where, String cause, String remedy) {
+    return problem(String.valueOf(thrown.getMessage()), where, cause, remedy, thrown);
   }
 
   private static CliException problem(

@@ -70,7 +70,7 @@ class BaselineCheckTest {
             terminal);
     BaselineOptions options = new BaselineOptions();
     options.folder = Path.of("baseline");
-    Runner runner = new Runner(console, new OutputOptions(), options);
+    Runner runner = new Runner(console, new OutputOptions(), options, false);
     RunFiles files = runner.newFiles();
     files.store().conclude(report, Deliveries.NONE);
     int exitCode =
