@@ -12,7 +12,6 @@ import io.orcastrike.cli.option.MavenOptions;
 import io.orcastrike.cli.option.SinkOptions;
 import io.orcastrike.cli.option.SwarmOptions;
 import io.orcastrike.cli.process.CliException;
-import io.orcastrike.cli.process.LogbackSetup;
 import io.orcastrike.cli.source.AllowedSources;
 import io.orcastrike.cli.terminal.CheckOutcomeText;
 import io.orcastrike.cli.terminal.Console;
@@ -37,7 +36,6 @@ import picocli.CommandLine.Option;
 /** {@code orca doctor}. */
 @Command(
     name = "doctor",
-    mixinStandardHelpOptions = true,
     header = "Checks that this machine and a swarm's servers are ready for a run.",
     customSynopsis = {
       "",
@@ -49,7 +47,6 @@ import picocli.CommandLine.Option;
       "",
       "orca doctor [OPTIONS]",
     },
-    synopsisHeading = "Examples:%n",
     footer = {
       "",
       "Accepts the options of a drone or leader, but starts and changes nothing.",
@@ -92,7 +89,7 @@ public final class DoctorCommand implements Callable<Integer> {
   @Mixin private SwarmOptions swarms = new SwarmOptions();
   @Mixin private MavenOptions maven = new MavenOptions();
   @Mixin private SinkOptions sinks = new SinkOptions();
-  @Mixin private CommonOptions common = new CommonOptions();
+  @Mixin CommonOptions common = new CommonOptions(); // applied by Cli
 
   public DoctorCommand(Console console) {
     this.console = console;
@@ -100,7 +97,6 @@ public final class DoctorCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CliException, InterruptedException {
-    LogbackSetup.verbose(common.verbose);
     List<CheckOutcome> found = checks().run();
     boolean trouble =
         found.stream().anyMatch(outcome -> outcome.level() == CheckOutcome.Level.TROUBLE);
@@ -115,7 +111,7 @@ public final class DoctorCommand implements Callable<Integer> {
   }
 
   private CheckList checks() throws CliException, InterruptedException {
-    CheckList checks = new CheckList().machine();
+    CheckList checks = new CheckList();
     if (swarms.on != null) {
       addTransport(checks, swarms.on);
     }

@@ -1,7 +1,11 @@
 package io.orcastrike.cli.doctor;
 
+import com.sun.management.OperatingSystemMXBean;
+import com.sun.management.UnixOperatingSystemMXBean;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.drone.CpuLimit;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -9,33 +13,78 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
-/**
- * Checks the available memory.
- *
- * @param heap the maximum heap size, in bytes
- * @param memory of the machine or container
- */
-record MachineChecks(long heap, long memory) implements Check {
+/** Checks this machine and its JVM. */
+final class MachineChecks implements Check {
   private static final long MEGABYTE = 1 << 20;
   private static final long MIN_HEAP = 200 * MEGABYTE;
 
   /** The heap's share; sockets, stacks and the JVM need the rest. */
   private static final double MAX_SHARE = 0.9;
 
+  private static final int ADVISED_JAVA = 25;
+
+  /** Each iteration in flight may hold a socket; 10,000 are in flight at most by default. */
+  private static final long ENOUGH_FILES = 16_384;
+
+  private static final long MIN_FILES = 1_024;
+  private static final String RAISE_LIMIT =
+      "raise it: ulimit -Hn 65536 in a shell, LimitNOFILE=65536 in a systemd unit, --ulimit"
+          + " nofile=65536 for a container";
+
+  private static final int ENOUGH_PORTS = 20_000;
+
+  private static final long ENOUGH_BYTES = 400L << 20;
+
+  /** For the classes of a small test. */
+  private static final long MIN_BYTES = 16L << 20;
+
+  private static final String ELSEWHERE =
+      "choose another folder with ORCA_JAVA_OPTS=-Djava.io.tmpdir=…";
+
   @Override
   public List<CheckOutcome> run() {
+    Runtime runtime = Runtime.getRuntime();
+    long memory = 0;
+    long files = -1;
+    if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
+      memory = system.getTotalMemorySize();
+      files =
+          system instanceof UnixOperatingSystemMXBean unix ? unix.getMaxFileDescriptorCount() : -1;
+    }
+    return List.of(
+        java(Runtime.version().feature(), Runtime.version().toString()),
+        processors(runtime.availableProcessors(), CpuLimit.read()),
+        memory(runtime.maxMemory(), memory),
+        openFiles(files),
+        ports(line("/proc/sys/net/ipv4/ip_local_port_range")),
+        temporaryFolder(Path.of(System.getProperty("java.io.tmpdir", "/tmp"))));
+  }
+
+  private static Optional<String> line(String file) {
+    try {
+      return Files.readAllLines(Path.of(file)).stream().findFirst();
+    } catch (IOException e) {
+      return Optional.empty(); // not Linux
+    }
+  }
+
+  /**
+   * Checks the available memory.
+   *
+   * @param heap the maximum heap size, in bytes
+   * @param memory of the machine or container
+   */
+  static CheckOutcome memory(long heap, long memory) {
     String figure =
         String.format(Locale.ROOT, "%,d MB, max heap %,d MB", memory / MEGABYTE, heap / MEGABYTE);
     if (heap < MIN_HEAP) {
-      return List.of(
-          CheckOutcome.warning(
-              "memory", figure, "add memory, or raise the heap size with ORCA_JAVA_OPTS=-Xmx…"));
+      return CheckOutcome.warning(
+          "memory", figure, "add memory, or raise the heap size with ORCA_JAVA_OPTS=-Xmx…");
     }
-    return List.of(
-        heap <= memory * MAX_SHARE
-            ? CheckOutcome.ok("memory", figure)
-            : CheckOutcome.warning(
-                "memory", figure, "leave 10% for sockets and stacks: ORCA_JAVA_OPTS=-Xmx…"));
+    return heap <= memory * MAX_SHARE
+        ? CheckOutcome.ok("memory", figure)
+        : CheckOutcome.warning(
+            "memory", figure, "leave 10% for sockets and stacks: ORCA_JAVA_OPTS=-Xmx…");
   }
 
   /**
@@ -44,20 +93,14 @@ record MachineChecks(long heap, long memory) implements Check {
    * @param feature its number, such as 25
    * @param version the full version
    */
-  record JavaCheck(int feature, String version) implements Check {
-    private static final int ADVISED = 25;
-
-    @Override
-    public List<CheckOutcome> run() {
-      return List.of(
-          feature >= ADVISED
-              ? CheckOutcome.ok("java", version)
-              : CheckOutcome.warning(
-                  "java",
-                  version,
-                  "Java 25 is recommended: before Java 24, blocking in synchronized code pins"
-                      + " virtual threads; set ORCA_JAVA_HOME"));
-    }
+  static CheckOutcome java(int feature, String version) {
+    return feature >= ADVISED_JAVA
+        ? CheckOutcome.ok("java", version)
+        : CheckOutcome.warning(
+            "java",
+            version,
+            "Java 25 is recommended: before Java 24, blocking in synchronized code pins"
+                + " virtual threads; set ORCA_JAVA_HOME");
   }
 
   /**
@@ -65,29 +108,17 @@ record MachineChecks(long heap, long memory) implements Check {
    *
    * @param limit that holds for this process; below 0: unknown
    */
-  record OpenFilesCheck(long limit) implements Check {
-    /** Each iteration in flight may hold a socket; 10,000 are in flight at most by default. */
-    private static final long ENOUGH = 16_384;
-
-    private static final long MIN_FILES = 1_024;
-    private static final String REMEDY =
-        "raise it: ulimit -Hn 65536 in a shell, LimitNOFILE=65536 in a systemd unit, --ulimit"
-            + " nofile=65536 for a container";
-
-    @Override
-    public List<CheckOutcome> run() {
-      if (limit < 0) {
-        return List.of(CheckOutcome.ok("open files", "unknown on this system"));
-      }
-      String figure = String.format(Locale.ROOT, "limit %,d", limit);
-      if (limit >= ENOUGH) {
-        return List.of(CheckOutcome.ok("open files", figure));
-      }
-      return List.of(
-          limit < MIN_FILES
-              ? CheckOutcome.trouble("open files", figure, REMEDY)
-              : CheckOutcome.warning("open files", figure, REMEDY));
+  static CheckOutcome openFiles(long limit) {
+    if (limit < 0) {
+      return CheckOutcome.ok("open files", "unknown on this system");
     }
+    String figure = String.format(Locale.ROOT, "limit %,d", limit);
+    if (limit >= ENOUGH_FILES) {
+      return CheckOutcome.ok("open files", figure);
+    }
+    return limit < MIN_FILES
+        ? CheckOutcome.trouble("open files", figure, RAISE_LIMIT)
+        : CheckOutcome.warning("open files", figure, RAISE_LIMIT);
   }
 
   /**
@@ -95,26 +126,20 @@ record MachineChecks(long heap, long memory) implements Check {
    *
    * @param range the system's {@code ip_local_port_range}: the first and the last
    */
-  record PortsCheck(Optional<String> range) implements Check {
-    private static final int ENOUGH = 20_000;
-
-    @Override
-    public List<CheckOutcome> run() {
-      String[] ends = range.orElse("").strip().split("\\s+", -1);
-      if (ends.length != 2 || !ends[0].matches("\\d{1,5}") || !ends[1].matches("\\d{1,5}")) {
-        return List.of(CheckOutcome.ok("ports", "unknown on this system"));
-      }
-      int count = Integer.parseInt(ends[1]) - Integer.parseInt(ends[0]) + 1;
-      String figure = String.format(Locale.ROOT, "%,d per target address", count);
-      return List.of(
-          count >= ENOUGH
-              ? CheckOutcome.ok("ports", figure)
-              : CheckOutcome.warning(
-                  "ports",
-                  figure,
-                  "a closed connection holds its port for a minute: sysctl -w"
-                      + " net.ipv4.ip_local_port_range=\"10240 65535\""));
+  static CheckOutcome ports(Optional<String> range) {
+    String[] ends = range.orElse("").strip().split("\\s+", -1);
+    if (ends.length != 2 || !ends[0].matches("\\d{1,5}") || !ends[1].matches("\\d{1,5}")) {
+      return CheckOutcome.ok("ports", "unknown on this system");
     }
+    int count = Integer.parseInt(ends[1]) - Integer.parseInt(ends[0]) + 1;
+    String figure = String.format(Locale.ROOT, "%,d per target address", count);
+    return count >= ENOUGH_PORTS
+        ? CheckOutcome.ok("ports", figure)
+        : CheckOutcome.warning(
+            "ports",
+            figure,
+            "a closed connection holds its port for a minute: sysctl -w"
+                + " net.ipv4.ip_local_port_range=\"10240 65535\"");
   }
 
   /**
@@ -123,63 +148,43 @@ record MachineChecks(long heap, long memory) implements Check {
    * @param processors the count the JVM sees
    * @param quota the container's limit, in processors
    */
-  record ProcessorsCheck(int processors, OptionalDouble quota) implements Check {
-
-    @Override
-    public List<CheckOutcome> run() {
-      String figure =
-          processors
-              + (quota.isPresent() ? ", CPU quota " + Formats.exact(quota.getAsDouble()) : "");
-      if (quota.orElse(processors) < processors) {
-        return List.of(
-            CheckOutcome.warning(
-                "processors",
-                figure,
-                "CPU throttling pauses all threads and delays the load: assign whole CPUs, or use a"
-                    + " CPU weight instead of a quota"));
-      }
-      return List.of(
-          processors > 1
-              ? CheckOutcome.ok("processors", figure)
-              : CheckOutcome.warning(
-                  "processors",
-                  figure,
-                  "use at least two CPUs per drone: with one, garbage collection delays the load"));
+  static CheckOutcome processors(int processors, OptionalDouble quota) {
+    String figure =
+        processors + (quota.isPresent() ? ", CPU quota " + Formats.exact(quota.getAsDouble()) : "");
+    if (quota.orElse(processors) < processors) {
+      return CheckOutcome.warning(
+          "processors",
+          figure,
+          "CPU throttling pauses all threads and delays the load: assign whole CPUs, or use a"
+              + " CPU weight instead of a quota");
     }
+    return processors > 1
+        ? CheckOutcome.ok("processors", figure)
+        : CheckOutcome.warning(
+            "processors",
+            figure,
+            "use at least two CPUs per drone: with one, garbage collection delays the load");
   }
 
   /** Checks that there is room for the temporary files of tests. */
-  record TemporaryFolderCheck(Path folder) implements Check {
-    private static final long ENOUGH = 400L << 20;
-
-    /** For the classes of a small test. */
-    private static final long MIN_BYTES = 16L << 20;
-
-    private static final String ELSEWHERE =
-        "choose another folder with ORCA_JAVA_OPTS=-Djava.io.tmpdir=…";
-
-    @Override
-    public List<CheckOutcome> run() {
-      try {
-        Path file = Files.createTempFile(folder, "orca-doctor", "");
-        Files.delete(file);
-        return List.of(found(Files.getFileStore(folder).getUsableSpace()));
-      } catch (IOException e) {
-        return List.of(
-            CheckOutcome.trouble("temporary files", "cannot write to " + folder, ELSEWHERE));
-      }
+  static CheckOutcome temporaryFolder(Path folder) {
+    try {
+      Path file = Files.createTempFile(folder, "orca-doctor", "");
+      Files.delete(file);
+      return freeSpace(folder, Files.getFileStore(folder).getUsableSpace());
+    } catch (IOException e) {
+      return CheckOutcome.trouble("temporary files", "cannot write to " + folder, ELSEWHERE);
     }
+  }
 
-    CheckOutcome found(long free) {
-      String figure = String.format(Locale.ROOT, "%s, %,d MB free", folder, free >> 20);
-      if (free >= ENOUGH) {
-        return CheckOutcome.ok("temporary files", figure);
-      }
-      String remedy =
-          "tests and their libraries are unpacked there: free up space, or " + ELSEWHERE;
-      return free < MIN_BYTES
-          ? CheckOutcome.trouble("temporary files", figure, remedy)
-          : CheckOutcome.warning("temporary files", figure, remedy);
+  static CheckOutcome freeSpace(Path folder, long free) {
+    String figure = String.format(Locale.ROOT, "%s, %,d MB free", folder, free >> 20);
+    if (free >= ENOUGH_BYTES) {
+      return CheckOutcome.ok("temporary files", figure);
     }
+    String remedy = "tests and their libraries are unpacked there: free up space, or " + ELSEWHERE;
+    return free < MIN_BYTES
+        ? CheckOutcome.trouble("temporary files", figure, remedy)
+        : CheckOutcome.warning("temporary files", figure, remedy);
   }
 }

@@ -5,16 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.orcastrike.cli.doctor.CheckOutcome.Level;
 import io.orcastrike.cli.doctor.FilePermissionChecks.PolicyCheck;
-import io.orcastrike.cli.doctor.MachineChecks.JavaCheck;
-import io.orcastrike.cli.doctor.MachineChecks.OpenFilesCheck;
-import io.orcastrike.cli.doctor.MachineChecks.PortsCheck;
-import io.orcastrike.cli.doctor.MachineChecks.ProcessorsCheck;
-import io.orcastrike.cli.doctor.MachineChecks.TemporaryFolderCheck;
-import io.orcastrike.cli.doctor.RedisChecks.BufferCheck;
-import io.orcastrike.cli.doctor.RedisChecks.ClockCheck;
-import io.orcastrike.cli.doctor.RedisChecks.PersistenceCheck;
-import io.orcastrike.cli.doctor.RedisChecks.RightsCheck;
-import io.orcastrike.cli.doctor.RedisChecks.RoundTripCheck;
 import io.orcastrike.redis.RedisAcl.Role;
 import io.orcastrike.redis.RedisProbe.ServerClock;
 import java.net.InetAddress;
@@ -39,62 +29,58 @@ class ReadingsTest {
   @TempDir Path folder;
 
   private static void found(Check check, Level level, String figure) throws Exception {
-    assertThat(check.run())
-        .singleElement()
-        .satisfies(
-            outcome -> {
-              assertThat(outcome.level()).as("%s", outcome).isEqualTo(level);
-              assertThat(outcome.figure()).contains(figure);
-              assertThat(outcome.remedy().isEmpty()).isEqualTo(level == Level.OK);
-            });
+    assertThat(check.run()).singleElement().satisfies(outcome -> found(outcome, level, figure));
+  }
+
+  private static void found(CheckOutcome outcome, Level level, String figure) {
+    assertThat(outcome.level()).as("%s", outcome).isEqualTo(level);
+    assertThat(outcome.figure()).contains(figure);
+    assertThat(outcome.remedy().isEmpty()).isEqualTo(level == Level.OK);
   }
 
   @Test
   void recommendsJava25() throws Exception {
-    found(new JavaCheck(25, "25.0.1+8"), Level.OK, "25.0.1");
-    found(new JavaCheck(21, "21.0.9+10"), Level.WARNING, "21.0.9");
+    found(MachineChecks.java(25, "25.0.1+8"), Level.OK, "25.0.1");
+    found(MachineChecks.java(21, "21.0.9+10"), Level.WARNING, "21.0.9");
   }
 
   @Test
   void warnsAboutCpuQuota() throws Exception {
-    found(new ProcessorsCheck(4, OptionalDouble.empty()), Level.OK, "4");
-    found(new ProcessorsCheck(2, OptionalDouble.of(2)), Level.OK, "2, CPU quota 2");
-    found(new ProcessorsCheck(2, OptionalDouble.of(1.5)), Level.WARNING, "quota 1.5");
-    found(new ProcessorsCheck(1, OptionalDouble.empty()), Level.WARNING, "1");
+    found(MachineChecks.processors(4, OptionalDouble.empty()), Level.OK, "4");
+    found(MachineChecks.processors(2, OptionalDouble.of(2)), Level.OK, "2, CPU quota 2");
+    found(MachineChecks.processors(2, OptionalDouble.of(1.5)), Level.WARNING, "quota 1.5");
+    found(MachineChecks.processors(1, OptionalDouble.empty()), Level.WARNING, "1");
   }
 
   @Test
   void checksHeapSize() throws Exception {
-    found(new MachineChecks(1L << 30, 4L << 30), Level.OK, "4,096 MB, max heap");
-    found(new MachineChecks(64L << 20, 256L << 20), Level.WARNING, "64 MB");
-    found(new MachineChecks(4L << 30, 4L << 30), Level.WARNING, "4,096 MB");
+    found(MachineChecks.memory(1L << 30, 4L << 30), Level.OK, "4,096 MB, max heap");
+    found(MachineChecks.memory(64L << 20, 256L << 20), Level.WARNING, "64 MB");
+    found(MachineChecks.memory(4L << 30, 4L << 30), Level.WARNING, "4,096 MB");
   }
 
   @Test
   void checksOpenFileLimit() throws Exception {
-    found(new OpenFilesCheck(-1), Level.OK, "unknown");
-    found(new OpenFilesCheck(65_536), Level.OK, "65,536");
-    found(new OpenFilesCheck(4_096), Level.WARNING, "4,096");
-    found(new OpenFilesCheck(512), Level.TROUBLE, "512");
+    found(MachineChecks.openFiles(-1), Level.OK, "unknown");
+    found(MachineChecks.openFiles(65_536), Level.OK, "65,536");
+    found(MachineChecks.openFiles(4_096), Level.WARNING, "4,096");
+    found(MachineChecks.openFiles(512), Level.TROUBLE, "512");
   }
 
   @Test
   void countsEphemeralPorts() throws Exception {
-    found(new PortsCheck(Optional.of("32768\t60999")), Level.OK, "28,232");
-    found(new PortsCheck(Optional.of("60000 60999")), Level.WARNING, "1,000");
-    found(new PortsCheck(Optional.empty()), Level.OK, "unknown");
+    found(MachineChecks.ports(Optional.of("32768\t60999")), Level.OK, "28,232");
+    found(MachineChecks.ports(Optional.of("60000 60999")), Level.WARNING, "1,000");
+    found(MachineChecks.ports(Optional.empty()), Level.OK, "unknown");
   }
 
   @Test
   void checksTemporaryFolder() throws Exception {
-    assertThat(new TemporaryFolderCheck(folder).run())
-        .singleElement()
-        .extracting(CheckOutcome::level)
-        .isNotEqualTo(Level.TROUBLE);
+    assertThat(MachineChecks.temporaryFolder(folder).level()).isNotEqualTo(Level.TROUBLE);
     assertThat(folder).isEmptyDirectory();
-    found(new TemporaryFolderCheck(folder.resolve("gone")), Level.TROUBLE, "cannot write");
+    found(MachineChecks.temporaryFolder(folder.resolve("gone")), Level.TROUBLE, "cannot write");
     assertThat(List.of(400L << 20, 399L << 20, 0L))
-        .extracting(free -> new TemporaryFolderCheck(folder).found(free).level())
+        .extracting(free -> MachineChecks.freeSpace(folder, free).level())
         .containsExactly(Level.OK, Level.WARNING, Level.TROUBLE);
   }
 
@@ -109,13 +95,13 @@ class ReadingsTest {
   @Test
   void checksRoundTripTime() throws Exception {
     List<Duration> quick = Collections.nCopies(49, Duration.ofMillis(1));
-    found(new RoundTripCheck(quick), Level.OK, "median 1.00 ms, max 1.00 ms, 49");
+    found(RedisChecks.roundTrip(quick), Level.OK, "median 1.00 ms, max 1.00 ms, 49");
     found(
-        new RoundTripCheck(Collections.nCopies(3, Duration.ofMillis(80))),
+        RedisChecks.roundTrip(Collections.nCopies(3, Duration.ofMillis(80))),
         Level.WARNING,
         "median 80.0 ms");
     found(
-        new RoundTripCheck(List.of(Duration.ofMillis(1), Duration.ofMillis(900), Duration.ZERO)),
+        RedisChecks.roundTrip(List.of(Duration.ofMillis(1), Duration.ofMillis(900), Duration.ZERO)),
         Level.WARNING,
         "max 900 ms");
   }
@@ -127,24 +113,24 @@ class ReadingsTest {
     found(clock(Duration.ofMillis(1_500), second), Level.OK, "1,500 ms behind");
     found(clock(Duration.ofSeconds(20), second), Level.WARNING, "20,000 ms");
     found(clock(Duration.ofSeconds(-40), second), Level.WARNING, "40,000 ms ahead of");
-    found(new ClockCheck(Optional.empty()), Level.OK, "unknown");
+    found(RedisChecks.clock(Optional.empty()), Level.OK, "unknown");
   }
 
-  private static Check clock(Duration ahead, Duration within) {
-    return new ClockCheck(Optional.of(new ServerClock(ahead, within)));
+  private static CheckOutcome clock(Duration ahead, Duration within) {
+    return RedisChecks.clock(Optional.of(new ServerClock(ahead, within)));
   }
 
   @Test
   void warnsAboutRedisPersistence() throws Exception {
     Optional<List<String>> off = Optional.of(List.of("# Persistence", "aof_enabled:0"));
-    found(new PersistenceCheck(off, Optional.of("")), Level.OK, "off");
-    found(new PersistenceCheck(off, Optional.empty()), Level.OK, "no append-only file");
-    found(new PersistenceCheck(off, Optional.of("3600 1")), Level.WARNING, "save 3600 1");
+    found(RedisChecks.persistence(off, Optional.of("")), Level.OK, "off");
+    found(RedisChecks.persistence(off, Optional.empty()), Level.OK, "no append-only file");
+    found(RedisChecks.persistence(off, Optional.of("3600 1")), Level.WARNING, "save 3600 1");
     found(
-        new PersistenceCheck(Optional.of(List.of("aof_enabled:1")), Optional.of("")),
+        RedisChecks.persistence(Optional.of(List.of("aof_enabled:1")), Optional.of("")),
         Level.WARNING,
         "append-only");
-    found(new PersistenceCheck(Optional.empty(), Optional.empty()), Level.OK, "unknown");
+    found(RedisChecks.persistence(Optional.empty(), Optional.empty()), Level.OK, "unknown");
   }
 
   @Test
@@ -153,17 +139,19 @@ class ReadingsTest {
     found(buffers(limits.formatted(33_554_432)), Level.OK, "32 MB per subscriber, or 8 MB for 60");
     found(buffers(limits.formatted(0)), Level.OK, "unlimited");
     found(buffers(limits.formatted(1 << 20)), Level.WARNING, "1 MB");
-    found(new BufferCheck(Optional.empty()), Level.OK, "unknown");
+    found(RedisChecks.buffers(Optional.empty()), Level.OK, "unknown");
   }
 
-  private static Check buffers(String limits) {
-    return new BufferCheck(Optional.of(limits));
+  private static CheckOutcome buffers(String limits) {
+    return RedisChecks.buffers(Optional.of(limits));
   }
 
   @Test
   void listsMissingPermissions() throws Exception {
-    found(new RightsCheck(Role.DRONE, "shop", List.of()), Level.OK, "drone in namespace \"shop\"");
-    found(new RightsCheck(Role.LEADER, "shop", List.of("publish a")), Level.TROUBLE, "publish a");
+    found(
+        RedisChecks.rights(Role.DRONE, "shop", List.of()), Level.OK, "drone in namespace \"shop\"");
+    found(
+        RedisChecks.rights(Role.LEADER, "shop", List.of("publish a")), Level.TROUBLE, "publish a");
   }
 
   @Test
