@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Used by one thread at a time. The iteration's own thread also calls {@link #requestedBeside},
  * and the thread that ends the iteration calls {@link #recordLeft}.
  */
-final class Deferral implements DeferredRequest {
+final class Deferral implements DeferredRequest, DeferredRequests.Request {
   private final IterationSteps steps;
   private final DeferredRequests all;
   private final LongConsumer receivedBytes;
@@ -131,8 +131,8 @@ final class Deferral implements DeferredRequest {
     }
   }
 
-  /** Notes that the calling thread has begun another request. */
-  void requestedBeside(long nanos) {
+  @Override
+  public void requestedBeside(long nanos) {
     if (steps.state().isOwnThread()
         && movedOnAt == Long.MAX_VALUE
         && all.pauses() > earlierPauses) {
@@ -170,8 +170,8 @@ final class Deferral implements DeferredRequest {
     }
   }
 
-  /** Records the request at the end of its iteration, unless its response is incomplete. */
-  void recordLeft(Call run) {
+  @Override
+  public void recordLeft(Call run) {
     if (take() && run.outcome() != IterationOutcome.INTERRUPTED) {
       steps.recordOnce(step(), run);
     }

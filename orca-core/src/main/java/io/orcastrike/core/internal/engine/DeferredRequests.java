@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an iteration knows of its {@linkplain Deferral deferred requests}, whose responses arrive
- * while the scenario goes on.
+ * What an iteration knows of its deferred requests, whose responses arrive while the scenario goes
+ * on.
  *
  * <p>Safe for use by many threads.
  */
@@ -17,7 +17,7 @@ final class DeferredRequests {
    * Those that no thread waits for, each with the call that counts if the iteration ends first.
    * Null until there is one, since few iterations have any.
    */
-  private volatile @Nullable Map<Deferral, Call> unattended;
+  private volatile @Nullable Map<Request, Call> unattended;
 
   /** The latest part that was read of a response, until its request is recorded. */
   private volatile @Nullable Part lastPart;
@@ -27,10 +27,19 @@ final class DeferredRequests {
   /** The sum of the pauses of the iteration's own thread, which alone writes it. */
   private volatile long pauses;
 
+  /** A deferred request. */
+  interface Request {
+    /** Notes that the calling thread has begun another request. */
+    void requestedBeside(long nanos);
+
+    /** Records the request at the end of its iteration, unless its response is incomplete. */
+    void recordLeft(Call run);
+  }
+
   /** When a part of a request's response arrived, and when the scenario read it. */
   record Part(OpenStep request, long arrived, long read) {}
 
-  synchronized Map<Deferral, Call> unattended() {
+  synchronized Map<Request, Call> unattended() {
     unattended = unattended == null ? new ConcurrentHashMap<>() : unattended;
     return unattended;
   }
@@ -70,7 +79,7 @@ final class DeferredRequests {
   /** Records those that are left when the iteration ends. */
   void recordAll() {
     if (unattended != null) {
-      unattended().forEach(Deferral::recordLeft);
+      unattended().forEach(Request::recordLeft);
     }
   }
 }

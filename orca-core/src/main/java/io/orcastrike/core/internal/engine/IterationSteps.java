@@ -20,6 +20,7 @@ import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.spi.Clock;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -138,7 +139,7 @@ final class IterationSteps {
 
   /** Runs the action of a step that has begun, and records the step unless it is deferred. */
   <T extends @Nullable Object> T run(
-      String name, OpenStep openStep, Callable<T> action, @Nullable Deferral deferral)
+      String name, OpenStep openStep, Callable<T> action, @Nullable Consumer<String> deferral)
       throws Exception {
     listener.stepBegan();
     try {
@@ -146,7 +147,7 @@ final class IterationSteps {
       if (deferral == null || state.hasEnded()) {
         recordStep(name, openStep, null);
       } else {
-        deferral.hold(name);
+        deferral.accept(name);
       }
       return result;
     } catch (Throwable e) {

@@ -102,7 +102,7 @@ final class OpenRequest implements ClientRequest, StepReport {
     openStep = begun;
     delay = begun.delay();
     try {
-      return steps.run(name, begun, action, deferral);
+      return steps.run(name, begun, action, deferral == null ? null : deferral::hold);
     } finally {
       openStep = null;
     }
