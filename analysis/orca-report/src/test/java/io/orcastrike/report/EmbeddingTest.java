@@ -225,7 +225,7 @@ class EmbeddingTest {
   }
 
   @Test
-  void searchRejectsAStoreOfTheCaller() {
+  void searchRejectsAStoreOfTheCaller() throws Exception {
     CapacityFinder finder =
         CapacityFinder.of(() -> test(Duration.ofHours(1)).results(ResultFiles.in(folder)))
             .thresholds(List.of(Metric.errorRate().below(0.5)))

@@ -137,17 +137,21 @@ final class IterationSteps {
     }
   }
 
-  /** Runs the action of a step that has begun, and records the step unless it is deferred. */
+  /**
+   * Runs the action of a step that has begun, and records the step.
+   *
+   * @param hold if not null, takes a step that succeeded, by its name, to record it later
+   */
   <T extends @Nullable Object> T run(
-      String name, OpenStep openStep, Callable<T> action, @Nullable Consumer<String> deferral)
+      String name, OpenStep openStep, Callable<T> action, @Nullable Consumer<String> hold)
       throws Exception {
     listener.stepBegan();
     try {
       T result = action.call();
-      if (deferral == null || state.hasEnded()) {
+      if (hold == null || state.hasEnded()) {
         recordStep(name, openStep, null);
       } else {
-        deferral.accept(name);
+        hold.accept(name);
       }
       return result;
     } catch (Throwable e) {

@@ -4,6 +4,7 @@ import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Row;
 import io.orcastrike.api.Workload;
+import io.orcastrike.api.internal.Formats;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -89,12 +90,12 @@ final class Feeders {
               throw new IllegalArgumentException(
                   String.format(
                       Locale.ROOT,
-                      "too few rows of %s for workload \"%s\": it has %,d, and the workloads before"
-                          + " it take %,d",
-                      feeder,
+                      "workload \"%s\" needs at least %s of %s, but the workloads before it leave"
+                          + " %,d; add rows",
                       workload.name(),
-                      of.all.size(),
-                      of.first));
+                      Formats.plural(end - of.first, "row"),
+                      feeder,
+                      Math.max(0, of.all.size() - of.first)));
             }
             taken.put(feeder, end);
           }

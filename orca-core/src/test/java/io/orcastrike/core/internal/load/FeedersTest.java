@@ -229,8 +229,8 @@ class FeedersTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> sharing(rows(119).once(), iterations(20), HUNDRED))
         .withMessage(
-            "too few rows of feeder \"rows\" for workload \"load 1\": it has 119, and the workloads"
-                + " before it take 20");
+            "workload \"load 1\" needs at least 100 rows of feeder \"rows\", but the workloads"
+                + " before it leave 99; add rows");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> sharing(rows(20).untilUsedUp(), iterations(20), HUNDRED));
   }

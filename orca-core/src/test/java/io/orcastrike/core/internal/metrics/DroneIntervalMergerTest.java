@@ -141,7 +141,13 @@ class DroneIntervalMergerTest {
         .as("seed %d", seed)
         .isEqualTo(expected.series(k -> true));
     assertThat(actual.totals(load -> true, true)).isEqualTo(expected.totals(load -> true, true));
-    assertThat(intervals).as("no text from the target").allMatch(each -> each.errors().isEmpty());
+    assertThat(intervals)
+        .as("no text from the target")
+        .allMatch(
+            each ->
+                each.errors().isEmpty() && each.checks().isEmpty() && each.redirects().isEmpty())
+        .map(MetricsSnapshot::drone)
+        .allMatch(drone -> drone.departures().isEmpty() && drone.mergedNames().isEmpty());
     assertThat(actualLag.build()).isEqualTo(lag.build());
     assertThat(actualWakeUpLag.build()).isEqualTo(wakeUpLag.build());
     assertThat(actualWorst).isEqualTo(worst);

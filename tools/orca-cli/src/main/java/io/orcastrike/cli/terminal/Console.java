@@ -93,4 +93,10 @@ public record Console(
     out.print(text);
     out.flush();
   }
+
+  /** Omits the environment, which holds secrets. */
+  @Override
+  public String toString() {
+    return "Console";
+  }
 }
