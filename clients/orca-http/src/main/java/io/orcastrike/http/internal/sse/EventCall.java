@@ -30,6 +30,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends the call of an event stream, once for each connection, and starts reading the response.
  *
+ * <p>Also decides when the time of the first request ends. The stream only reports what happens:
+ * {@link #endNotAwaited}, {@link #lastResponseEnded} or {@link #streamEnded}. The first report that
+ * ends the call counts.
+ *
  * <p>Used by one thread at a time, and by the thread of a call in the background.
  */
 final class EventCall implements Receiver {
@@ -119,7 +123,7 @@ final class EventCall implements Receiver {
       opening = sending;
       sending = null;
       if (isDecided || !hasStream()) {
-        recordUntilLastRead();
+        endNotAwaited();
       }
     }
   }
@@ -207,8 +211,8 @@ final class EventCall implements Receiver {
   }
 
   /**
-   * Reports that the test waits for an event. Afterwards, the event must be reported as read, or
-   * the first request recorded.
+   * Reports that the test waits for an event. Afterwards, the event must be reported as read, or an
+   * end must be reported.
    */
   synchronized void awaitEvent(Duration timeout) {
     if (opening != null) {
@@ -224,18 +228,13 @@ final class EventCall implements Receiver {
     }
   }
 
-  /** Tells whether the test has read an event. */
-  synchronized boolean wasRead() {
-    return lastRead != null;
-  }
-
   /**
-   * Records the first request, unless it has been recorded. It ends with the last event that the
-   * test has read, or else with its headers.
+   * Reports that the test does not read up to the end of the stream. The call ends with the last
+   * event that the test has read, or else with its headers.
    */
-  synchronized void recordUntilLastRead() {
+  synchronized void endNotAwaited() {
     if (lastRead != null) {
-      recordUntil(lastRead, null);
+      streamEnded(lastRead, null);
       return;
     }
     isDecided = true;
@@ -245,8 +244,15 @@ final class EventCall implements Receiver {
     }
   }
 
-  /** Records the first request as ending at an instant, unless it has been recorded. */
-  synchronized void recordUntil(long nanos, @Nullable Exception cause) {
+  /** Reports that no response follows this one. It ends the call if the test has read an event. */
+  synchronized void lastResponseEnded(EventReader.End end) {
+    if (lastRead != null) {
+      streamEnded(end.nanos(), end.failure());
+    }
+  }
+
+  /** Reports that the stream ended for the test at an instant, which ends the call. */
+  synchronized void streamEnded(long nanos, @Nullable Exception cause) {
     isDecided = true;
     if (opening != null) {
       opening.addReceivedBytes(receivedBytes());

@@ -139,17 +139,17 @@ public final class EventSource<E> {
 
   public void endAfter(Duration time) {
     limit = new StreamLimit(begin, time, true);
-    connection.recordUntilLastRead();
+    connection.endNotAwaited();
   }
 
   public void endWithLoad() {
-    connection.recordUntilLastRead();
+    connection.endNotAwaited();
     loadEnd.closeWhenReached();
   }
 
   public void allowEmpty() {
     allowsEmpty = true;
-    connection.recordUntilLastRead();
+    connection.endNotAwaited();
   }
 
   public void reconnects(int max) {
@@ -174,7 +174,7 @@ public final class EventSource<E> {
     try {
       return awaitOldest(removes);
     } catch (IOException | InterruptedException | RuntimeException e) {
-      connection.recordUntil(System.nanoTime(), e);
+      connection.streamEnded(System.nanoTime(), e);
       throw e;
     }
   }
@@ -234,7 +234,7 @@ public final class EventSource<E> {
   }
 
   public void hold() throws IOException, InterruptedException {
-    connection.recordUntilLastRead();
+    connection.endNotAwaited();
     loadEnd.follow();
     CompletableFuture<Boolean> until = loadEnd.or(limit);
     try {
@@ -252,7 +252,7 @@ public final class EventSource<E> {
 
   /** Reconnects a kept stream that has ended, and tries for at most the default time limit. */
   public void resume() throws IOException, InterruptedException {
-    connection.recordUntilLastRead();
+    connection.endNotAwaited();
     long until = StreamLimit.byDefault(System.nanoTime()).deadline();
     while (!state.isOpen() && state.isResumable()) {
       if (!advance(until, Waiting.IDLE)) {
@@ -334,9 +334,9 @@ public final class EventSource<E> {
     stage.set(new Receiving());
     try {
       connection.resume(end.parser().lastId(), isLast);
-      if (!connection.hasStream() && connection.wasRead() && lastStreamEnd != null) {
+      if (!connection.hasStream() && lastStreamEnd != null) {
         // No more is coming, so the answer ended, or broke off, before the delay.
-        connection.recordUntil(lastStreamEnd.nanos(), lastStreamEnd.failure());
+        connection.lastResponseEnded(lastStreamEnd);
       }
     } catch (IOException e) {
       long now = System.nanoTime();
@@ -359,11 +359,10 @@ public final class EventSource<E> {
   }
 
   private void close() throws IOException {
-    if (state.isLost() && connection.wasRead() && stage.get() instanceof Disconnected(End end)) {
-      connection.recordUntil(end.nanos(), end.failure());
-    } else {
-      connection.recordUntilLastRead();
+    if (state.isLost() && stage.get() instanceof Disconnected(End end)) {
+      connection.lastResponseEnded(end);
     }
+    connection.endNotAwaited();
     long now = System.nanoTime();
     switch (stage.get()) {
       case Receiving() -> finish(limit.isNormal() ? limit.cap(now) : now, null);
@@ -399,7 +398,7 @@ public final class EventSource<E> {
             ? new EOFException(
                 state.name() + " had no event; call allowEmpty() if that is expected")
             : cause;
-    connection.recordUntil(nanos, failure);
+    connection.streamEnded(nanos, failure);
     recordStream(nanos, failure);
     if (failure != null) {
       stage.set(new Finished(failure));
