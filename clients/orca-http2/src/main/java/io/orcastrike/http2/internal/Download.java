@@ -37,9 +37,6 @@ final class Download extends WireResponse.Body {
 
   @Override
   protected int receive(byte[] into, int at, int max) throws IOException {
-    if (ended || max == 0) {
-      return ended ? -1 : 0;
-    }
     try {
       return take(into, at, max);
     } catch (IOException e) {

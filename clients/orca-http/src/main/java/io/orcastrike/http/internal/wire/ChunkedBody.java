@@ -44,11 +44,6 @@ final class ChunkedBody extends ResponseBody {
     return count;
   }
 
-  @Override
-  protected long left() {
-    return -1;
-  }
-
   private static long size(ReceiveBuffer input) throws IOException {
     long size = 0;
     int digits = 0;

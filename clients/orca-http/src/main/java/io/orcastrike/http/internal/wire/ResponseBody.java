@@ -69,12 +69,6 @@ abstract sealed class ResponseBody extends WireResponse.Body
 
   @Override
   protected final int receive(byte[] into, int at, int length) throws IOException {
-    if (ended) {
-      return -1;
-    }
-    if (length == 0) {
-      return 0;
-    }
     try {
       int count = readSome(connection.input(), into, at, length);
       if (count < 0 && !ended) {
@@ -96,11 +90,6 @@ abstract sealed class ResponseBody extends WireResponse.Body
     @Override
     int readSome(ReceiveBuffer input, byte[] into, int at, int length) throws IOException {
       return input.read(into, at, length);
-    }
-
-    @Override
-    protected long left() {
-      return -1;
     }
   }
 }

@@ -137,7 +137,9 @@ public final class WireResponse implements AutoCloseable {
     protected abstract Expirable operation();
 
     /** Returns how many bytes are left; -1 if unknown. */
-    protected abstract long left();
+    protected long left() {
+      return -1;
+    }
 
     /** Tells whether the last byte was read. */
     protected abstract boolean isEnded();
@@ -149,12 +151,15 @@ public final class WireResponse implements AutoCloseable {
      */
     protected abstract void release(boolean keepsConnection);
 
-    /** Reads as {@link InputStream#read(byte[], int, int)} does. */
+    /** Reads at least one byte of a body that has not ended, or returns -1 if it ends now. */
     protected abstract int receive(byte[] into, int at, int length) throws IOException;
 
     @Override
     public final int read(byte[] into, int at, int length) throws IOException {
-      int count = receive(into, at, length);
+      if (isEnded()) {
+        return -1;
+      }
+      int count = length == 0 ? 0 : receive(into, at, length);
       bytesRead += Math.max(count, 0);
       return count;
     }
