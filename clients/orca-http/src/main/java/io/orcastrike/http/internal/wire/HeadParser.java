@@ -134,18 +134,12 @@ final class HeadParser {
     while (nameEnd < lineEnd && TOKEN[bytes[nameEnd] & 0xFF]) {
       nameEnd++;
     }
-    int colon = nameEnd;
-    while (colon < lineEnd && Ascii.isBlank(bytes[colon])) {
-      colon++;
-    }
+    int colon = afterBlanks(bytes, nameEnd, lineEnd);
     isField = nameEnd > begin && colon < lineEnd && bytes[colon] == ':';
     if (!isField) {
       return;
     }
-    int valueFrom = colon + 1;
-    while (valueFrom < lineEnd && Ascii.isBlank(bytes[valueFrom])) {
-      valueFrom++;
-    }
+    int valueFrom = afterBlanks(bytes, colon + 1, lineEnd);
     if (end == bounds.length) {
       if (end == MAX_FIELDS * ResponseHead.BOUNDS) {
         throw new MalformedResponseException(
@@ -161,10 +155,7 @@ final class HeadParser {
   }
 
   private void unfold(byte[] bytes, int from, int begin, int lineEnd) {
-    int text = begin;
-    while (text < lineEnd && Ascii.isBlank(bytes[text])) {
-      text++;
-    }
+    int text = afterBlanks(bytes, begin, lineEnd);
     if (text == lineEnd || !isField) {
       return;
     }
@@ -174,6 +165,14 @@ final class HeadParser {
       bounds[end - 2] = text - from;
     }
     bounds[end - 1] = trimmed(bytes, text, lineEnd) - from;
+  }
+
+  private static int afterBlanks(byte[] bytes, int begin, int lineEnd) {
+    int at = begin;
+    while (at < lineEnd && Ascii.isBlank(bytes[at])) {
+      at++;
+    }
+    return at;
   }
 
   private static int trimmed(byte[] bytes, int begin, int lineEnd) {
