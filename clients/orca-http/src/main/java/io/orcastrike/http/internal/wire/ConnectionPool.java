@@ -1,6 +1,5 @@
 package io.orcastrike.http.internal.wire;
 
-import io.orcastrike.http.internal.socket.PollerPool;
 import io.orcastrike.http.internal.socket.TimeoutWatcher;
 import io.orcastrike.http.internal.socket.TlsSessions;
 import io.orcastrike.http.internal.socket.TlsSettings.Peer;
@@ -27,7 +26,6 @@ final class ConnectionPool implements Connections.Pool {
   private final WireSettings settings;
   private final @Nullable HttpProxy proxy;
   private final TimeoutWatcher watcher;
-  private final PollerPool pollers;
   private final WireClient client;
   private final TlsSessions sessions;
   private final String keyAlias;
@@ -42,20 +40,12 @@ final class ConnectionPool implements Connections.Pool {
   private boolean retired;
   private volatile boolean closed;
 
-  ConnectionPool(
-      Origin origin,
-      int limit,
-      String keyAlias,
-      WireSettings settings,
-      TimeoutWatcher watcher,
-      PollerPool pollers,
-      WireClient client) {
+  ConnectionPool(Origin origin, int limit, String keyAlias, WireClient client) {
     this.origin = origin;
     this.limit = limit;
-    this.settings = settings;
+    this.settings = client.settings();
     this.proxy = settings.proxyFor(origin);
-    this.watcher = watcher;
-    this.pollers = pollers;
+    this.watcher = client.watcher();
     this.client = client;
     this.sessions = new TlsSessions(settings.tls().sessions());
     this.keyAlias = keyAlias;
@@ -73,10 +63,6 @@ final class ConnectionPool implements Connections.Pool {
   /** Returns null if the origin is reached directly. */
   @Nullable HttpProxy proxy() {
     return proxy;
-  }
-
-  PollerPool pollers() {
-    return pollers;
   }
 
   WireClient client() {

@@ -29,7 +29,7 @@ final class ConnectionPools implements Connections {
     }
     try {
       Pool pool = (request.isUpgrade() ? upgradePools : pools).of(origin);
-      wire.timeouts(timings).requireTimeLeft(timings, origin);
+      timings.timeouts(wire.settings()).requireTimeLeft(timings, origin);
       return pool.exchange(request, timings);
     } catch (InterruptedIOException e) {
       if (Thread.interrupted()) {

@@ -15,12 +15,10 @@ public final class Http2Connector {
   /** Holds a connection only while it is being opened. */
   private final ConnectionPool opening;
 
-  private final TimeoutWatcher watcher;
   private final boolean spreads;
 
-  Http2Connector(ConnectionPool opening, TimeoutWatcher watcher, boolean spreads) {
+  Http2Connector(ConnectionPool opening, boolean spreads) {
     this.opening = opening;
-    this.watcher = watcher;
     this.spreads = spreads;
   }
 
@@ -43,7 +41,7 @@ public final class Http2Connector {
   }
 
   public TimeoutWatcher watcher() {
-    return watcher;
+    return opening.client().watcher();
   }
 
   /**

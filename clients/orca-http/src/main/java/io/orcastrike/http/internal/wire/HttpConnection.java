@@ -213,7 +213,7 @@ final class HttpConnection extends Expirable {
       return;
     }
     fresh = false;
-    Poller poller = pool.pollers().next();
+    Poller poller = pool.client().nextPoller();
     if (poller != null) {
       socket = socket.over(new PolledSocket(channel, poller));
       input.readFrom(socket);

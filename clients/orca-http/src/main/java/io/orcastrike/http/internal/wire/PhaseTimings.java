@@ -31,15 +31,14 @@ public final class PhaseTimings {
 
   /** Creates the timings for a call that begins now. */
   public PhaseTimings() {
-    this(System.nanoTime());
+    this(System.nanoTime(), null);
   }
 
-  /** Creates the timings for an exchange of a call that began at a {@link System#nanoTime}. */
-  public PhaseTimings(long callBegin) {
-    this(callBegin, null);
-  }
-
-  /** Creates such timings for a call that has its own timeouts, unless they are null. */
+  /**
+   * Creates the timings for an exchange of a call that began at a {@link System#nanoTime}.
+   *
+   * @param timeouts the call's own; null for those of the client
+   */
   public PhaseTimings(long callBegin, @Nullable Timeouts timeouts) {
     this.callBegin = callBegin;
     this.timeouts = timeouts;

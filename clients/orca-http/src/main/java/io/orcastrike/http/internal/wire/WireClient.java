@@ -2,9 +2,11 @@ package io.orcastrike.http.internal.wire;
 
 import io.orcastrike.http.internal.socket.AddressChooser;
 import io.orcastrike.http.internal.socket.HostResolver;
+import io.orcastrike.http.internal.socket.Poller;
 import io.orcastrike.http.internal.socket.PollerPool;
 import io.orcastrike.http.internal.socket.TimeoutWatcher;
 import io.orcastrike.http.internal.tls.TlsOptions;
+import io.orcastrike.http.internal.wire.Connections.Pool;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -139,13 +141,21 @@ public final class WireClient implements AutoCloseable {
     warnings.accept(text);
   }
 
-  Timeouts timeouts(PhaseTimings call) {
-    return call.timeouts(settings);
+  WireSettings settings() {
+    return settings;
   }
 
-  Connections.Pool pool(Origin origin, int limit, boolean spreads, String keyAlias) {
+  TimeoutWatcher watcher() {
+    return watcher;
+  }
+
+  @Nullable Poller nextPoller() throws IOException {
+    return pollers.next();
+  }
+
+  Pool pool(Origin origin, int limit, boolean spreads, String keyAlias) {
     permission.accept(origin);
-    ConnectionPool plain = http1Pool(origin, limit, keyAlias);
+    ConnectionPool plain = new ConnectionPool(origin, limit, keyAlias, this);
     if (http2 == null) {
       return plain;
     }
@@ -153,15 +163,16 @@ public final class WireClient implements AutoCloseable {
       fallBack(origin);
       return plain;
     }
-    Connections.Pool multiplexed = http2.engine().pool(new Http2Connector(plain, watcher, spreads));
+    Pool multiplexed = http2.engine().pool(new Http2Connector(plain, spreads));
     return origin.equals(http2.target())
         ? multiplexed
-        : new FallbackPool(origin, multiplexed, http1Pool(origin, limit, keyAlias));
+        : new FallbackPool(
+            this, origin, multiplexed, new ConnectionPool(origin, limit, keyAlias, this));
   }
 
-  Connections.Pool upgradePool(Origin origin, String keyAlias) {
+  Pool upgradePool(Origin origin, String keyAlias) {
     permission.accept(origin);
-    return new UpgradePool(http1Pool(origin, 1, keyAlias));
+    return new UpgradePool(new ConnectionPool(origin, 1, keyAlias, this));
   }
 
   private void fallBack(Origin origin) {
@@ -173,33 +184,21 @@ public final class WireClient implements AutoCloseable {
     }
   }
 
-  private ConnectionPool http1Pool(Origin origin, int limit, String keyAlias) {
-    return new ConnectionPool(origin, limit, keyAlias, settings, watcher, pollers, this);
-  }
-
   void forget(Connections connections) {
     owners.remove(connections);
   }
 
   /** Uses HTTP/2 unless the origin turns out not to speak it. */
-  private final class FallbackPool implements Connections.Pool {
-    private final Origin origin;
-    private final Connections.Pool multiplexed;
-    private final Connections.Pool plain;
-
-    FallbackPool(Origin origin, Connections.Pool multiplexed, Connections.Pool plain) {
-      this.origin = origin;
-      this.multiplexed = multiplexed;
-      this.plain = plain;
-    }
-
+  private record FallbackPool(WireClient client, Origin origin, Pool multiplexed, Pool plain)
+      implements Pool {
     @Override
     public WireResponse exchange(WireRequest request, PhaseTimings timings)
         throws IOException, InterruptedException {
       try {
-        return (http1Only.contains(origin) ? plain : multiplexed).exchange(request, timings);
+        Pool pool = client.http1Only.contains(origin) ? plain : multiplexed;
+        return pool.exchange(request, timings);
       } catch (Http2Connector.NotOfferedException e) {
-        fallBack(origin);
+        client.fallBack(origin);
         RequestBody body = request.body();
         if (!origin.secure() && body != null && !body.isRepeatable()) {
           throw e; // it was written before the server answered

@@ -96,7 +96,7 @@ class CallTimeoutTest {
   }
 
   private static PhaseTimings almostOver() {
-    return new PhaseTimings(System.nanoTime() - LONG.minusMillis(200).toNanos());
+    return new PhaseTimings(System.nanoTime() - LONG.minusMillis(200).toNanos(), null);
   }
 
   private static WireClient wire() {
