@@ -1,5 +1,7 @@
 package io.orcastrike.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Secret;
 import io.orcastrike.api.internal.Addresses;
@@ -9,9 +11,7 @@ import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.exchange.DefaultHeaders;
 import java.io.IOException;
 import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -133,7 +133,10 @@ public final class OAuth {
       form.put("client_id", client);
       form.put("client_secret", secret);
     } else {
-      sent.add(new HeaderField("Authorization", "Basic " + credentials()));
+      // Both are encoded before they are joined (RFC 6749, 2.3.1).
+      String basic =
+          HttpCall.basic(URLEncoder.encode(client, UTF_8), URLEncoder.encode(secret, UTF_8));
+      sent.add(new HeaderField("Authorization", basic));
     }
     sent.removeIf(field -> DefaultHeaders.isAmong(headers, field.name()));
     sent.addAll(headers);
@@ -169,14 +172,5 @@ public final class OAuth {
       headers.forEach(field -> call.header(field.name(), field.value()));
       return call.redirects(0).form(form);
     }
-  }
-
-  /** Encodes client id and secret before joining them (RFC 6749, 2.3.1). */
-  private String credentials() {
-    String both =
-        URLEncoder.encode(client, StandardCharsets.UTF_8)
-            + ":"
-            + URLEncoder.encode(secret, StandardCharsets.UTF_8);
-    return Base64.getEncoder().encodeToString(both.getBytes(StandardCharsets.UTF_8));
   }
 }

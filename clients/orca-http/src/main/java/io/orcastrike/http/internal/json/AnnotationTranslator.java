@@ -44,9 +44,14 @@ final class AnnotationTranslator {
 
   /** Returns the class of another Jackson that a type is or extends. */
   static Optional<Class<?>> foreignBase(Class<?> type) {
-    return Stream.concat(Stream.of(type), ClassUtil.findRawSuperTypes(type, null, false).stream())
+    return hierarchy(type)
         .filter(each -> isForeign(each) && ourName(each).startsWith(OURS + "databind."))
         .findFirst();
+  }
+
+  /** Returns a type and all its supertypes. */
+  static Stream<Class<?>> hierarchy(Class<?> type) {
+    return Stream.concat(Stream.of(type), ClassUtil.findRawSuperTypes(type, null, false).stream());
   }
 
   /**

@@ -11,7 +11,6 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.AnnotatedWithParams;
 import com.fasterxml.jackson.databind.introspect.AnnotationMap;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
-import com.fasterxml.jackson.databind.util.ClassUtil;
 import io.orcastrike.http.internal.json.AnnotationTranslator.UntranslatableException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -147,7 +146,8 @@ final class TestAnnotations extends JacksonAnnotationIntrospector {
     if (needsKotlinModule(type.getRawType())) {
       return TestJackson.forKotlin(type.getRawType());
     }
-    hierarchy(type).forEach(TestAnnotations::requireJackson3IfUsed);
+    AnnotationTranslator.hierarchy(type.getRawType())
+        .forEach(TestAnnotations::requireJackson3IfUsed);
     try {
       parts(type)
           .flatMap(this::annotations)
@@ -215,7 +215,7 @@ final class TestAnnotations extends JacksonAnnotationIntrospector {
           : StreamSupport.stream(all.annotations().spliterator(), false);
     }
     Set<Annotation> all = new LinkedHashSet<>();
-    hierarchy(on).forEach(type -> collect(type, all));
+    AnnotationTranslator.hierarchy(on.getRawType()).forEach(type -> collect(type, all));
     return all.stream();
   }
 
@@ -224,11 +224,6 @@ final class TestAnnotations extends JacksonAnnotationIntrospector {
     added.stream()
         .filter(this::isAnnotationBundle)
         .forEach(each -> collect(each.annotationType(), all));
-  }
-
-  private static Stream<Class<?>> hierarchy(Annotated type) {
-    Class<?> raw = type.getRawType();
-    return Stream.concat(Stream.of(raw), ClassUtil.findRawSuperTypes(raw, null, false).stream());
   }
 
   private static boolean is(Annotation annotation, Class<?> ours) {

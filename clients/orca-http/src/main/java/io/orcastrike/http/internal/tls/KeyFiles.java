@@ -35,7 +35,7 @@ public final class KeyFiles {
 
   /** Returns the certificates of a PEM, DER or PKCS #7 file, at least one. */
   public static List<Certificate> certificates(Path file) {
-    return read("certificate file", file, () -> Pem.read(file).certificates());
+    return read("certificate file", file, () -> new Pem(file).certificates());
   }
 
   /** Returns the certificates of a key store, at least one. */
@@ -49,7 +49,7 @@ public final class KeyFiles {
   public static PrivateKeyEntry key(Path certificates, Path key, @Nullable String password) {
     Certificate[] chain = certificates(certificates).toArray(Certificate[]::new);
     return new PrivateKeyEntry(
-        read("key file", key, () -> Pem.read(key).keyOf(chain[0], password)), chain);
+        read("key file", key, () -> new Pem(key).keyOf(chain[0], password)), chain);
   }
 
   /** Returns the key of a store that has an alias, or without an alias its only key. */

@@ -41,7 +41,7 @@ final class Pem {
       "unsupported encryption; convert the key with openssl pkcs8 -topk8 -v2 aes256";
 
   private final byte[] content;
-  private final List<Block> blocks;
+  private final List<Block> blocks = new ArrayList<>();
 
   private record Block(String label, String text) {
     byte[] bytes() throws IOException {
@@ -53,21 +53,14 @@ final class Pem {
     }
   }
 
-  private Pem(byte[] content, List<Block> blocks) {
-    this.content = content;
-    this.blocks = blocks;
-  }
-
-  static Pem read(Path file) throws IOException {
-    byte[] content = Files.readAllBytes(file);
-    List<Block> blocks = new ArrayList<>();
+  Pem(Path file) throws IOException {
+    content = Files.readAllBytes(file);
     for (Matcher block = BLOCK.matcher(new String(content, ISO_8859_1)); block.find(); ) {
       if (block.group(3).isEmpty()) {
         throw new IOException("missing -----END %s-----".formatted(block.group(1)));
       }
       blocks.add(new Block(block.group(1), block.group(2)));
     }
-    return new Pem(content, blocks);
   }
 
   /** Returns the certificates in order, at least one. A file without blocks is read as DER. */

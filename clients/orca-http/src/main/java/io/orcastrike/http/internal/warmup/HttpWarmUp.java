@@ -21,8 +21,11 @@ import java.util.concurrent.locks.ReentrantLock;
  * the target and not the JIT compiler.
  *
  * <p>Safe for use by many threads.
+ *
+ * @param secure whether the client's target uses TLS
+ * @param http2 whether the client speaks HTTP/2
  */
-public final class HttpWarmUp {
+public record HttpWarmUp(boolean secure, boolean http2, Clients clients) {
   /**
    * The minimum length of a round. It exceeds a second, since the first rollover of a second also
    * deoptimizes code.
@@ -40,10 +43,6 @@ public final class HttpWarmUp {
   private static Duration http1Warmed = Duration.ZERO;
   private static Duration http2Warmed = Duration.ZERO;
   private static boolean isHttp2Loaded;
-
-  private final boolean secure;
-  private final boolean http2;
-  private final Clients clients;
 
   private record Kind(boolean secure, boolean http2) {}
 
@@ -64,18 +63,6 @@ public final class HttpWarmUp {
 
     @Override
     void close();
-  }
-
-  /**
-   * Creates the warm-up of a client.
-   *
-   * @param secure whether its target uses TLS
-   * @param http2 whether it speaks HTTP/2
-   */
-  public HttpWarmUp(boolean secure, boolean http2, Clients clients) {
-    this.secure = secure;
-    this.http2 = http2;
-    this.clients = clients;
   }
 
   /**
