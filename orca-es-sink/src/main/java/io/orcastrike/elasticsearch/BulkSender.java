@@ -25,7 +25,6 @@ final class BulkSender {
   private final ElasticsearchAddress server;
   private final ElasticsearchConnection connection;
   private final DuplicateFilter known;
-  private final TemplateCheck readiness;
   private final DeliveryTracker counts;
   private final DeadLetterFile refusals;
   private final Pause pause;
@@ -40,14 +39,12 @@ final class BulkSender {
       ElasticsearchAddress server,
       ElasticsearchConnection connection,
       DuplicateFilter known,
-      TemplateCheck readiness,
       DeliveryTracker counts,
       DeadLetterFile refusals,
       Pause pause) {
     this.server = server;
     this.connection = connection;
     this.known = known;
-    this.readiness = readiness;
     this.counts = counts;
     this.refusals = refusals;
     this.pause = pause;
@@ -74,7 +71,7 @@ final class BulkSender {
   private List<Document> attempt(List<Document> documents) throws InterruptedException {
     List<Document> left = documents;
     try {
-      readiness.require();
+      connection.requireTemplates();
       left = known.without(documents);
       counts.known(documents.size() - left.size());
       return left.isEmpty() ? List.of() : sort(left, bulk(left));

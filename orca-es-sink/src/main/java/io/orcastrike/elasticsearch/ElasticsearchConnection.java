@@ -1,6 +1,7 @@
 package io.orcastrike.elasticsearch;
 
 import co.elastic.clients.elasticsearch.ElasticsearchClient;
+import co.elastic.clients.elasticsearch._types.ElasticsearchException;
 import co.elastic.clients.json.jackson.JacksonJsonpMapper;
 import co.elastic.clients.transport.rest_client.RestClientTransport;
 import io.orcastrike.elasticsearch.internal.TrustedCertificates;
@@ -18,7 +19,7 @@ import org.elasticsearch.client.RestClient;
 import org.elasticsearch.client.RestClientBuilder;
 import org.jspecify.annotations.Nullable;
 
-/** An Elasticsearch client with timeouts and one I/O thread. */
+/** An Elasticsearch client with timeouts and one I/O thread. Used by one thread at a time. */
 final class ElasticsearchConnection implements AutoCloseable {
   private static final int CONNECT_MILLIS = 5_000;
   private static final int ANSWER_MILLIS = 30_000;
@@ -28,6 +29,7 @@ final class ElasticsearchConnection implements AutoCloseable {
 
   private final ElasticsearchClient client;
   private final RestClientTransport transport;
+  private boolean hasTemplates;
 
   private ElasticsearchConnection(RestClient rest) {
     this.transport = new RestClientTransport(rest, new JacksonJsonpMapper());
@@ -113,6 +115,30 @@ final class ElasticsearchConnection implements AutoCloseable {
 
   ElasticsearchClient client() {
     return client;
+  }
+
+  /**
+   * Checks for the index templates, so that nothing is stored with wrong mappings, unless an
+   * earlier check succeeded. If the user may not read templates, they are assumed to exist.
+   *
+   * @throws IOException if the templates are missing, or the server does not answer
+   */
+  void requireTemplates() throws IOException {
+    if (hasTemplates) {
+      return;
+    }
+    try {
+      // This template is installed last.
+      client.indices().getIndexTemplate(request -> request.name(IndexTemplates.METRICS));
+    } catch (ElasticsearchException e) {
+      if (e.status() == 404) {
+        throw new MissingTemplatesException();
+      }
+      if (e.status() != 403) {
+        throw e;
+      }
+    }
+    hasTemplates = true;
   }
 
   @Override

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +58,7 @@ public final class ElasticsearchSink implements IntervalSink {
   @Override
   public void check() throws IOException {
     try (ElasticsearchConnection asking = ElasticsearchConnection.to(settings.server)) {
-      TemplateCheck.check(asking);
+      asking.requireTemplates();
     } catch (IOException | RuntimeException e) {
       throw ErrorExplainer.exception(settings.server, e);
     }
@@ -68,29 +67,24 @@ public final class ElasticsearchSink implements IntervalSink {
   @Override
   public void started(RunInfo info) throws IOException, InterruptedException {
     RunDocuments run = new RunDocuments(info, settings.streams);
-    EventDocuments begun = new EventDocuments(run);
-    events = begun;
+    events = new EventDocuments(run);
     intervals = new IntervalDocuments(run);
-    BulkBuffer opened = open(info);
-    opened.add(List.of(begun.started()));
+    open(info).add(List.of(events.started()));
   }
 
   private BulkBuffer open(RunInfo info) throws IOException {
-    ElasticsearchConnection opened = ElasticsearchConnection.to(settings.server);
-    connection = opened;
-    DuplicateFilter known = new DuplicateFilter(opened, settings.streams);
+    connection = ElasticsearchConnection.to(settings.server);
+    DuplicateFilter known = new DuplicateFilter(connection, settings.streams);
     Instant now = Instant.EPOCH.plusNanos(settings.clock.wallNanos());
     if (info.startedAt().plus(LATE).isBefore(now)) {
       known.ask();
     }
     DeadLetterFile refusals =
         new DeadLetterFile(settings.folder.map(ofRun -> ofRun.apply(info.runId())));
-    TemplateCheck readiness = new TemplateCheck(opened);
     BulkSender sender =
-        new BulkSender(settings.server, opened, known, readiness, counts, refusals, settings.pause);
-    BulkBuffer made = new BulkBuffer(sender);
-    outbox = made;
-    return made;
+        new BulkSender(settings.server, connection, known, counts, refusals, settings.pause);
+    outbox = new BulkBuffer(sender);
+    return outbox;
   }
 
   @Override
@@ -111,11 +105,9 @@ public final class ElasticsearchSink implements IntervalSink {
   @Override
   public void ended(RunReport report) throws IOException, InterruptedException {
     RunDocuments run = new RunDocuments(report.info(), settings.streams);
-    if (outbox == null) {
-      open(report.info()); // the load never began
-    }
+    // If the load never began, nothing is open yet.
+    BulkBuffer last = outbox == null ? open(report.info()) : outbox;
     EventDocuments eventDocuments = events == null ? new EventDocuments(run) : events;
-    BulkBuffer last = Objects.requireNonNull(outbox);
     last.add(new SummaryDocuments(run, report).all());
     last.add(eventDocuments.ended(report));
     for (TargetSeries series : report.targetSeries()) {

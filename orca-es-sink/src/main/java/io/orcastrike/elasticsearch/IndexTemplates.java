@@ -1,6 +1,5 @@
 package io.orcastrike.elasticsearch;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.elasticsearch.DataStreams.Dataset;
 import io.orcastrike.elasticsearch.internal.Fields;
@@ -13,27 +12,16 @@ import java.util.TreeMap;
  *
  * <p>They declare every field that a dashboard uses. Otherwise a field would exist only once a
  * document has had it, and until then Kibana would show an error instead of the panel.
+ *
+ * @param retention how long documents are kept, such as 90d
+ * @param missing field types that the server does not support
  */
-final class IndexTemplates {
+record IndexTemplates(String retention, Set<String> missing) {
   static final String METRICS = "orca-metrics";
   static final String LOGS = "orca-logs";
 
   /** Elasticsearch's own templates for metrics and logs have 100. */
   private static final int PRIORITY = 500;
-
-  private final String retention;
-  private final Set<String> missing;
-
-  /**
-   * Creates the templates.
-   *
-   * @param retention how long documents are kept, such as 90d
-   * @param missing field types that the server does not support
-   */
-  IndexTemplates(String retention, Set<String> missing) {
-    this.retention = retention;
-    this.missing = missing;
-  }
 
   /** Returns the templates by their names. */
   Map<String, ObjectNode> all() {
@@ -62,25 +50,19 @@ final class IndexTemplates {
   }
 
   private static ObjectNode texts() {
-    ObjectNode strings = JsonNodeFactory.instance.objectNode();
-    strings
-        .putObject("strings")
-        .put("match_mapping_type", "string")
-        .putObject("mapping")
-        .put("type", "keyword")
-        .put("ignore_above", Mapping.MAX_KEYWORD_LENGTH);
-    return strings;
+    return new DocumentBuilder()
+        .put("strings.match_mapping_type", "string")
+        .put("strings.mapping.type", "keyword")
+        .put("strings.mapping.ignore_above", Mapping.MAX_KEYWORD_LENGTH)
+        .json();
   }
 
   /** Maps floating-point fields to double, even if their first value is a whole number. */
   private static ObjectNode fractions() {
-    ObjectNode doubles = JsonNodeFactory.instance.objectNode();
-    doubles
-        .putObject("fractions")
-        .put("match_mapping_type", "double")
-        .putObject("mapping")
-        .put("type", "double");
-    return doubles;
+    return new DocumentBuilder()
+        .put("fractions.match_mapping_type", "double")
+        .put("fractions.mapping.type", "double")
+        .json();
   }
 
   private ObjectNode metrics() {

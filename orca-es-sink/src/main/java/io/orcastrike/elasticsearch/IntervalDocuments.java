@@ -10,12 +10,7 @@ import io.orcastrike.result.SwarmInterval;
 import java.util.List;
 
 /** Creates the documents of intervals. */
-final class IntervalDocuments {
-  private final RunDocuments run;
-
-  IntervalDocuments(RunDocuments run) {
-    this.run = run;
-  }
+record IntervalDocuments(RunDocuments run) {
 
   List<Document> of(RecordedInterval interval) {
     return switch (interval) {

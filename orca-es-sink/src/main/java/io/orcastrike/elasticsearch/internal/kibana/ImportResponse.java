@@ -53,7 +53,6 @@ record ImportResponse(URI where, int status, String location, String body) {
     throw error(
         "Kibana imported %s of %s objects%s%s"
             .formatted(imported, sent, String.join("", lines), rest),
-        where,
         older
             ? "this Kibana is older than 8.9"
             : "the space has objects with the same IDs, or the user cannot write all object types",
@@ -66,14 +65,12 @@ record ImportResponse(URI where, int status, String location, String body) {
     if (json.path("status").isNumber()) {
       return error(
           "the server is Elasticsearch, not Kibana (%s)".formatted(status),
-          where,
           "the address points to Elasticsearch (usually port 9200)",
           "the Kibana address (usually port 5601)");
     }
     if (ImportError.indicatesOldKibana(message)) {
       return error(
           "Kibana is too old for these dashboards (%s%s)".formatted(status, detail),
-          where,
           "it is older than 8.9",
           "a newer Kibana");
     }
@@ -81,31 +78,26 @@ record ImportResponse(URI where, int status, String location, String body) {
       case 401 ->
           error(
               "Kibana rejected the credentials (401%s)".formatted(detail),
-              where,
               "no credentials, a wrong password, or an expired API key",
               "curl with the same credentials at /api/status");
       case 403 ->
           error(
               "not authorized to import dashboards (403%s)".formatted(detail),
-              where,
               "a role without Saved Objects Management, Dashboard or Data View Management",
               "a role with all privileges on these features in the space");
       case 404 ->
           error(
               "import API not found (404%s)".formatted(detail),
-              where,
               "an unknown space, a missing base path, or a server other than Kibana",
               "the address shown in your browser, up to /app or /s/");
       case 413 ->
           error(
               "request too large for a proxy in front of Kibana (413)",
-              where,
               "a proxy with a small limit, such as client_max_body_size",
               "connecting to Kibana directly");
       case 502, 503, 504 ->
           error(
               "Kibana is not ready (%s%s)".formatted(status, detail),
-              where,
               "Kibana is starting, or cannot reach Elasticsearch",
               "again in a minute");
       default -> unknown(detail);
@@ -116,7 +108,6 @@ record ImportResponse(URI where, int status, String location, String body) {
     if (status >= 300 && status < 400) {
       return error(
           "the request was redirected (%s)".formatted(status),
-          where,
           "a login page in front of Kibana, http instead of https, or a missing base path;"
               + " redirected to "
               + quoted(location.replaceFirst("\\?.*", "")),
@@ -125,12 +116,10 @@ record ImportResponse(URI where, int status, String location, String body) {
     return detail.isEmpty()
         ? error(
             "the response is not from Kibana (%s): %s".formatted(status, quoted(body)),
-            where,
             "another web server, or a login page in front of Kibana",
             "opening the address in a browser on this machine")
         : error(
             "Kibana rejected the import (%s%s)".formatted(status, detail),
-            where,
             "an unsupported Kibana version",
             "importing the output of orca kibana export manually");
   }
@@ -143,7 +132,7 @@ record ImportResponse(URI where, int status, String location, String body) {
     }
   }
 
-  private static IOException error(String what, Object where, String cause, String remedy) {
+  private IOException error(String what, String cause, String remedy) {
     return new IOException(ErrorMessage.of(what, where, cause, remedy));
   }
 

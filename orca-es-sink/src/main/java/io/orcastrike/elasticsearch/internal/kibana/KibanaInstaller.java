@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
-import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -29,7 +28,7 @@ public final class KibanaInstaller {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final KibanaAddress address;
-  private final Supplier<Optional<String>> authorization;
+  private final Optional<String> authorization;
   private final Optional<SSLContext> trust;
   private final Duration timeout;
 
@@ -43,7 +42,7 @@ public final class KibanaInstaller {
 
   private KibanaInstaller(
       KibanaAddress address,
-      Supplier<Optional<String>> authorization,
+      Optional<String> authorization,
       Optional<SSLContext> trust,
       Duration timeout) {
     this.address = address;
@@ -60,29 +59,22 @@ public final class KibanaInstaller {
    */
   public static KibanaInstaller at(URI kibana) {
     return new KibanaInstaller(
-        new KibanaAddress(kibana), Optional::empty, Optional.empty(), TIMEOUT);
+        new KibanaAddress(kibana), Optional.empty(), Optional.empty(), TIMEOUT);
   }
 
   /**
    * Returns a copy that authenticates with an API key.
    *
-   * @param encoded the key as Kibana shows it, in base64; called for each import
+   * @param encoded the key as Kibana shows it, in base64
    */
-  public KibanaInstaller withApiKey(Supplier<String> encoded) {
-    return authorized(() -> "ApiKey " + encoded.get().strip());
+  public KibanaInstaller withApiKey(String encoded) {
+    return authorized("ApiKey " + encoded.strip());
   }
 
-  /**
-   * Returns a copy that authenticates with user and password.
-   *
-   * @param password called for each import
-   */
-  public KibanaInstaller as(String user, Supplier<String> password) {
-    return authorized(
-        () -> {
-          byte[] both = (user + ":" + password.get()).getBytes(StandardCharsets.UTF_8);
-          return "Basic " + Base64.getEncoder().encodeToString(both);
-        });
+  /** Returns a copy that authenticates with user and password. */
+  public KibanaInstaller as(String user, String password) {
+    byte[] both = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
+    return authorized("Basic " + Base64.getEncoder().encodeToString(both));
   }
 
   /**
@@ -95,8 +87,8 @@ public final class KibanaInstaller {
   public KibanaInstaller with(PluginSettings settings) throws IOException {
     KibanaInstaller installer =
         switch (Credentials.of(settings)) {
-          case Credentials.ApiKey(String key) -> withApiKey(() -> key);
-          case Credentials.Login(String user, String password) -> as(user, () -> password);
+          case Credentials.ApiKey(String key) -> withApiKey(key);
+          case Credentials.Login(String user, String password) -> as(user, password);
           case Credentials.None() -> this;
         };
     Optional<Path> certificates = settings.file("es-certificates");
@@ -105,8 +97,8 @@ public final class KibanaInstaller {
         : installer.trusting(TrustedCertificates.only(certificates.get()));
   }
 
-  private KibanaInstaller authorized(Supplier<String> header) {
-    return new KibanaInstaller(address, () -> Optional.of(header.get()), trust, timeout);
+  private KibanaInstaller authorized(String header) {
+    return new KibanaInstaller(address, Optional.of(header), trust, timeout);
   }
 
   /** Returns a copy that trusts the context's certificates instead of the JVM's own. */
@@ -152,7 +144,7 @@ public final class KibanaInstaller {
             .header("kbn-xsrf", "true")
             .header("Content-Type", "multipart/form-data; boundary=" + BOUNDARY)
             .POST(BodyPublishers.ofString(body()));
-    authorization.get().ifPresent(value -> authorize(request, value));
+    authorization.ifPresent(value -> authorize(request, value));
     return request.build();
   }
 

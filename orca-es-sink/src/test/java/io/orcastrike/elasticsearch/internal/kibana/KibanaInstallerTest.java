@@ -64,7 +64,7 @@ class KibanaInstallerTest {
   @Test
   void authenticatesWithApiKey() throws Exception {
     try (FakeKibana kibana = FakeKibana.importing()) {
-      KibanaInstaller.at(kibana.address()).withApiKey(() -> "aWQ6a2V5\n").install();
+      KibanaInstaller.at(kibana.address()).withApiKey("aWQ6a2V5\n").install();
 
       assertThat(kibana.requests().getFirst().headers().getFirst("Authorization"))
           .isEqualTo("ApiKey aWQ6a2V5");
@@ -74,7 +74,7 @@ class KibanaInstallerTest {
   @Test
   void authenticatesWithBasicAuth() throws Exception {
     try (FakeKibana kibana = FakeKibana.importing()) {
-      KibanaInstaller.at(kibana.address()).as("orca", () -> "ä:b").install();
+      KibanaInstaller.at(kibana.address()).as("orca", "ä:b").install();
 
       String header = kibana.requests().getFirst().headers().getFirst("Authorization");
       assertThat(header).startsWith("Basic ");
@@ -86,7 +86,7 @@ class KibanaInstallerTest {
   @Test
   void omitsInvalidApiKeyFromError() {
     KibanaInstaller install =
-        KibanaInstaller.at(URI.create("http://127.0.0.1:1")).withApiKey(() -> "secret\nline");
+        KibanaInstaller.at(URI.create("http://127.0.0.1:1")).withApiKey("secret\nline");
 
     assertThatIllegalArgumentException()
         .isThrownBy(install::install)

@@ -129,7 +129,7 @@ class KibanaRefusalTest {
                   exchange.getResponseHeaders().add("Location", other.address() + "/login?a=b");
                   FakeKibana.send(exchange, 302, "");
                 })) {
-      KibanaInstaller install = KibanaInstaller.at(kibana.address()).as("me", () -> "secret");
+      KibanaInstaller install = KibanaInstaller.at(kibana.address()).as("me", "secret");
 
       assertThatIOException()
           .isThrownBy(install::install)
@@ -143,7 +143,7 @@ class KibanaRefusalTest {
   void masksAPasswordThatKibanaQuotes() throws Exception {
     try (FakeKibana kibana = FakeKibana.answering(401, JSON.formatted(401, "wrong: hunter2"))) {
       assertThatIOException()
-          .isThrownBy(KibanaInstaller.at(kibana.address()).as("ann", () -> "hunter2")::install)
+          .isThrownBy(KibanaInstaller.at(kibana.address()).as("ann", "hunter2")::install)
           .withMessageContaining("wrong: ***")
           .withNoCause();
     }
