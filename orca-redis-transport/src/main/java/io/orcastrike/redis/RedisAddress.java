@@ -87,7 +87,7 @@ public final class RedisAddress {
     try {
       String name = URLDecoder.decode(plain(userAndPassword[0]), StandardCharsets.UTF_8);
       if (userAndPassword.length == 1) {
-        return with(name, null, trusted);
+        return new RedisAddress(place, tls, dns, name, null, trusted);
       }
       String secret = URLDecoder.decode(plain(userAndPassword[1]), StandardCharsets.UTF_8);
       return as(name, () -> secret);
@@ -111,12 +111,12 @@ public final class RedisAddress {
    *     can be rotated
    */
   public RedisAddress as(String user, Supplier<String> password) {
-    return with(user, password, trusted);
+    return new RedisAddress(place, tls, dns, user, password, trusted);
   }
 
   /** Returns a copy that trusts the certificates in a PEM file instead of the JVM's own. */
   public RedisAddress trusting(Path certificates) {
-    return with(user, password, certificates);
+    return new RedisAddress(place, tls, dns, user, password, certificates);
   }
 
   /**
@@ -134,11 +134,6 @@ public final class RedisAddress {
         : address.as(
             settings.secret("redis-user").orElse(""),
             () -> settings.secret(PASSWORD).orElseThrow());
-  }
-
-  private RedisAddress with(
-      @Nullable String user, @Nullable Supplier<String> password, @Nullable Path trusted) {
-    return new RedisAddress(place, tls, dns, user, password, trusted);
   }
 
   private static IllegalArgumentException none(String uri) {

@@ -1,7 +1,6 @@
 package io.orcastrike.redis;
 
 import io.lettuce.core.RedisCommandExecutionException;
-import io.lettuce.core.api.async.RedisAsyncCommands;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.spi.RefusedException;
 import java.io.IOException;
@@ -63,7 +62,7 @@ public final class RedisProbe implements AutoCloseable {
     List<Duration> times = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       long asked = System.nanoTime();
-      await(commands().ping());
+      await(link.commands().ping());
       times.add(Duration.ofNanos(System.nanoTime() - asked));
     }
     return times;
@@ -84,7 +83,7 @@ public final class RedisProbe implements AutoCloseable {
     for (int i = 0; i < tries; i++) {
       long asked = System.nanoTime();
       Instant here = Instant.now();
-      Optional<List<byte[]>> time = ifAllowed(commands().time());
+      Optional<List<byte[]>> time = ifAllowed(link.commands().time());
       if (time.isEmpty()) {
         return Optional.empty();
       }
@@ -104,12 +103,12 @@ public final class RedisProbe implements AutoCloseable {
 
   /** Returns a section of the server's INFO, as {@code name:value} lines. */
   public Optional<List<String>> info(String section) throws IOException {
-    return ifAllowed(commands().info(section)).map(text -> text.lines().toList());
+    return ifAllowed(link.commands().info(section)).map(text -> text.lines().toList());
   }
 
   /** Returns a setting. */
   public Optional<String> setting(String name) throws IOException {
-    return ifAllowed(commands().configGet(name))
+    return ifAllowed(link.commands().configGet(name))
         .flatMap(found -> Optional.ofNullable(found.get(name)));
   }
 
@@ -135,10 +134,6 @@ public final class RedisProbe implements AutoCloseable {
       }
     }
     return forbidden;
-  }
-
-  private RedisAsyncCommands<String, byte[]> commands() {
-    return link.commands();
   }
 
   private <T> Optional<T> ifAllowed(CompletionStage<T> answer) throws IOException {

@@ -11,8 +11,8 @@ import io.orcastrike.spi.RefusedException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -20,9 +20,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Waits for Redis replies and explains failures in plain words. */
-final class RedisReplies {
+/**
+ * Waits for Redis replies and explains failures in plain words.
+ *
+ * @param place the server's name in error messages
+ */
+record RedisReplies(String place) {
   private static final Pattern REFUSAL =
       Pattern.compile(
           "WRONGPASS|NOAUTH|NOPERM|NOPROTO|ERR (invalid password|AUTH|unknown command)");
@@ -31,17 +36,6 @@ final class RedisReplies {
   private static final String LOST_REASON = "RedisHandshakeHandler not registered";
 
   private static final int MAX_ATTEMPTS = 3;
-
-  private final String place;
-
-  /**
-   * Creates an instance for one server.
-   *
-   * @param place the server's name in error messages
-   */
-  RedisReplies(String place) {
-    this.place = place;
-  }
 
   /**
    * Waits for a reply, {@linkplain Waits#inSlices in slices}.
@@ -120,11 +114,7 @@ final class RedisReplies {
   }
 
   private static List<Throwable> causes(Throwable failure) {
-    List<Throwable> causes = new ArrayList<>();
-    for (Throwable c = failure; c != null && causes.size() < 10; c = c.getCause()) {
-      causes.add(c);
-    }
-    return causes;
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(10).toList();
   }
 
   private static boolean isRefusal(Throwable cause) {

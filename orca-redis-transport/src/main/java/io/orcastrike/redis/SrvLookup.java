@@ -17,25 +17,16 @@ import javax.naming.directory.DirContext;
 import javax.naming.directory.InitialDirContext;
 import org.jspecify.annotations.Nullable;
 
-/** Looks up DNS SRV records through JNDI. Nothing is cached. */
-final class SrvLookup {
+/**
+ * Looks up DNS SRV records through JNDI. Nothing is cached.
+ *
+ * @param server the DNS server, or null to use the system's
+ */
+record SrvLookup(@Nullable HostAndPort server, RedisTimeouts timing) {
   /** The maximum number of hosts to try. */
   static final int MAX_HOSTS = 16;
 
   private static final String SRV = "SRV";
-
-  private final @Nullable HostAndPort server;
-  private final RedisTimeouts timing;
-
-  /**
-   * Creates a lookup.
-   *
-   * @param server the DNS server, or null to use the system's
-   */
-  SrvLookup(@Nullable HostAndPort server, RedisTimeouts timing) {
-    this.server = server;
-    this.timing = timing;
-  }
 
   /**
    * Returns the hosts of a service, at least one, in the order in which to try them.
