@@ -4,10 +4,13 @@ import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -33,12 +36,8 @@ record LocalArtifact(Path path, LockedFile locked) {
       requireIntact(path);
       MessageDigest sha1 = digest("SHA-1");
       MessageDigest sha256 = digest("SHA-256");
-      byte[] buffer = new byte[64 * 1024];
-      try (InputStream in = Files.newInputStream(path)) {
-        for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-          sha1.update(buffer, 0, read);
-          sha256.update(buffer, 0, read);
-        }
+      try (InputStream in = new DigestInputStream(Files.newInputStream(path), sha1)) {
+        in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), sha256));
       }
       String actual = HexFormat.of().formatHex(sha1.digest());
       Optional<String> expected = storedChecksum(path);

@@ -36,11 +36,10 @@ final class RepositoryErrors {
    * @param otherwise the text to use if no repository reported an error
    */
   TestNotFoundException toException(String what, String otherwise) {
-    Optional<RepositoryError> mostSpecific =
-        byRepository.values().stream().min(Comparator.comparing(RepositoryError::kind));
-    return mostSpecific.isEmpty()
+    Optional<RepositoryError.Kind> kind = mostSpecific();
+    return kind.isEmpty()
         ? TestNotFoundException.of(what, otherwise, "an invalid POM", "mvn dependency:tree")
-        : toException(what, mostSpecific.get().kind(), mostSpecific.get().kind().cause);
+        : toException(what, kind.get(), kind.get().cause);
   }
 
   /** Builds the exception, with the likely cause to report if the file is simply missing. */
@@ -70,17 +69,17 @@ final class RepositoryErrors {
     if (unwritable != null) {
       return unwritable;
     }
-    RepositoryError.Kind kind =
-        byRepository.values().stream()
-            .map(RepositoryError::kind)
-            .min(Comparator.naturalOrder())
-            .orElse(RepositoryError.Kind.OTHER);
+    RepositoryError.Kind kind = mostSpecific().orElse(RepositoryError.Kind.OTHER);
     return TestNotFoundException.of(
         "cannot check for a newer build of %s than the cached %s".formatted(snapshot, build),
         this,
         kind.cause,
         kind.remedy
             + "; or use the cached build with --offline (in Java, the loader's offline(true))");
+  }
+
+  private Optional<RepositoryError.Kind> mostSpecific() {
+    return byRepository.values().stream().map(RepositoryError::kind).min(Comparator.naturalOrder());
   }
 
   private void read(@Nullable Throwable thrown) {
