@@ -62,10 +62,7 @@ final class Meters {
 
   /** Sets a counter's total, which never decreases. */
   void count(String name, Tags its, long sum) {
-    @Nullable Value value = values.get(new Key(name, its));
-    if (value == null) {
-      value = made(name, null, its, Meter.Type.COUNTER);
-    }
+    @Nullable Value value = value(name, null, its, Meter.Type.COUNTER);
     if (value != null) {
       value.number = Math.max(value.number, (double) sum);
     }
@@ -85,16 +82,18 @@ final class Meters {
   }
 
   private void gauge(String name, @Nullable String unit, Tags its, double number) {
-    @Nullable Value value = values.get(new Key(name, its));
-    if (value == null) {
-      value = made(name, unit, its, Meter.Type.GAUGE);
-    }
+    @Nullable Value value = value(name, unit, its, Meter.Type.GAUGE);
     if (value != null) {
       value.number = number;
     }
   }
 
-  private @Nullable Value made(String name, @Nullable String unit, Tags its, Meter.Type type) {
+  /** Returns a meter's value, registering the meter if it is new; null if there are too many. */
+  private @Nullable Value value(String name, @Nullable String unit, Tags its, Meter.Type type) {
+    return values.computeIfAbsent(new Key(name, its), key -> register(name, unit, its, type));
+  }
+
+  private @Nullable Value register(String name, @Nullable String unit, Tags its, Meter.Type type) {
     if (values.size() >= MAX_METERS) {
       hasLeftOut = true;
       return null;
@@ -111,7 +110,6 @@ final class Meters {
           .baseUnit(unit)
           .register(registry);
     }
-    values.put(new Key(name, its), value);
     return value;
   }
 

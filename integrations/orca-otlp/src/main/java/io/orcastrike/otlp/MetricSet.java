@@ -1,5 +1,9 @@
 package io.orcastrike.otlp;
 
+import static io.opentelemetry.sdk.metrics.data.MetricDataType.DOUBLE_GAUGE;
+import static io.opentelemetry.sdk.metrics.data.MetricDataType.EXPONENTIAL_HISTOGRAM;
+import static io.opentelemetry.sdk.metrics.data.MetricDataType.LONG_SUM;
+
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.common.AttributesBuilder;
 import io.opentelemetry.sdk.common.InstrumentationScopeInfo;
@@ -47,6 +51,7 @@ final class MetricSet implements MetricWriter {
   private final Map<Name, Map<Attributes, DoublePointData>> gauges = new LinkedHashMap<>();
   private final Map<Name, Map<Attributes, ExponentialHistogramPointData>> histograms =
       new LinkedHashMap<>();
+  private final Resource resource;
   private final InstrumentationScopeInfo scope;
   private final Attributes run;
   private final LastPush previous;
@@ -62,7 +67,8 @@ final class MetricSet implements MetricWriter {
    * @param previous the last push that the collector accepted
    * @param delta whether sums and histograms cover only the time since then
    */
-  MetricSet(RunInfo info, Duration elapsed, LastPush previous, boolean delta) {
+  MetricSet(RunInfo info, Resource resource, Duration elapsed, LastPush previous, boolean delta) {
+    this.resource = resource;
     this.scope =
         InstrumentationScopeInfo.builder("io.orcastrike").setVersion(info.orcaVersion()).build();
     // Not every receiver turns the resource's attributes into labels.
@@ -196,41 +202,25 @@ final class MetricSet implements MetricWriter {
    * @param isContiguous whether the previous push was accepted. If not, the receiver may have
    *     stored it all the same, and would reject points from before it
    */
-  List<MetricData> toList(Resource resource, boolean isContiguous) {
+  List<MetricData> toList(boolean isContiguous) {
     AggregationTemporality temporality =
         delta ? AggregationTemporality.DELTA : AggregationTemporality.CUMULATIVE;
     List<MetricData> all = new ArrayList<>();
     counts.forEach(
-        (name, points) ->
-            all.add(
-                metric(
-                    resource,
-                    name,
-                    MetricDataType.LONG_SUM,
-                    new Sum(
-                        isContiguous && !delta ? fromZero(name, points.values()) : points.values(),
-                        temporality,
-                        true))));
+        (name, points) -> {
+          Collection<LongPointData> sent =
+              isContiguous && !delta ? fromZero(name, points.values()) : points.values();
+          all.add(metric(name, LONG_SUM, new Sum(sent, temporality, true)));
+        });
     sums.forEach(
         (name, points) ->
-            all.add(
-                metric(
-                    resource,
-                    name,
-                    MetricDataType.LONG_SUM,
-                    new Sum(points.values(), temporality, false))));
+            all.add(metric(name, LONG_SUM, new Sum(points.values(), temporality, false))));
     gauges.forEach(
-        (name, points) ->
-            all.add(
-                metric(resource, name, MetricDataType.DOUBLE_GAUGE, new Gauge(points.values()))));
+        (name, points) -> all.add(metric(name, DOUBLE_GAUGE, new Gauge(points.values()))));
     histograms.forEach(
         (name, points) ->
             all.add(
-                metric(
-                    resource,
-                    name,
-                    MetricDataType.EXPONENTIAL_HISTOGRAM,
-                    new Histograms(points.values(), temporality))));
+                metric(name, EXPONENTIAL_HISTOGRAM, new Histograms(points.values(), temporality))));
     return all;
   }
 
@@ -245,7 +235,7 @@ final class MetricSet implements MetricWriter {
     return Stream.concat(zeros, points.stream()).toList();
   }
 
-  private MetricData metric(Resource resource, Name name, MetricDataType type, Data<?> data) {
+  private MetricData metric(Name name, MetricDataType type, Data<?> data) {
     return new Metric(resource, scope, "orca." + name.text(), "", name.unit(), type, data);
   }
 

@@ -145,9 +145,7 @@ public final class OtlpSink implements ResultSink {
       MetricSet metrics = newPush(info, lastAttempt);
       RunMetrics.write(progress, metrics);
       progress.thresholds().forEach(threshold -> pushedThresholds.add(threshold.expression()));
-      collector
-          .within(PERIOD)
-          .send(metrics.toList(RunMetrics.resource(info, attributes), isContiguous));
+      collector.within(PERIOD).send(metrics.toList(isContiguous));
       accepted = metrics.totals();
     }
   }
@@ -163,7 +161,7 @@ public final class OtlpSink implements ResultSink {
     Duration time = Collections.max(List.of(report.elapsed(), lastAttempt.plusSeconds(1)));
     MetricSet metrics = newPush(report.info(), time);
     RunMetrics.write(report, metrics);
-    collector.send(metrics.toList(RunMetrics.resource(report.info(), attributes), wasAccepted()));
+    collector.send(metrics.toList(wasAccepted()));
   }
 
   private boolean wasAccepted() {
@@ -171,7 +169,8 @@ public final class OtlpSink implements ResultSink {
   }
 
   private MetricSet newPush(RunInfo run, Duration time) {
-    MetricSet metrics = new MetricSet(run, time, accepted, delta);
+    MetricSet metrics =
+        new MetricSet(run, RunMetrics.resource(run, attributes), time, accepted, delta);
     // A default threshold is listed only while it fails, but a receiver keeps its last state.
     pushedThresholds.forEach(expression -> CommonMetrics.clearThreshold(expression, metrics));
     return metrics;

@@ -17,25 +17,21 @@ import java.util.Map;
 
 /** Turns a run into the {@link CommonMetrics}, and those that only OpenTelemetry receives. */
 final class RunMetrics {
-  private final MetricSet metrics;
 
-  private RunMetrics(MetricSet metrics) {
-    this.metrics = metrics;
-  }
+  private RunMetrics() {}
 
   /** Writes the metrics of a run so far. */
   static void write(Progress progress, MetricSet metrics) {
     CommonMetrics.write(progress, metrics);
-    new RunMetrics(metrics).elapsed(progress.elapsed());
+    elapsed(progress.elapsed(), metrics);
   }
 
   /** Writes the metrics of a run that has ended. */
   static void write(RunReport report, MetricSet metrics) {
     CommonMetrics.write(report, metrics);
-    RunMetrics run = new RunMetrics(metrics);
-    run.elapsed(report.elapsed());
-    report.targetSeries().forEach(run::target);
-    report.findings().forEach(run::finding);
+    elapsed(report.elapsed(), metrics);
+    report.targetSeries().forEach(series -> target(series, metrics));
+    report.findings().forEach(finding -> finding(finding, metrics));
   }
 
   /** Returns the run's resource. The attributes are added to it, and override the run's own. */
@@ -56,11 +52,11 @@ final class RunMetrics {
     return key.substring(0, Math.min(key.length(), 255));
   }
 
-  private void elapsed(Duration elapsed) {
+  private static void elapsed(Duration elapsed, MetricSet metrics) {
     metrics.gauge("elapsed", "s", Map.of(), (double) elapsed.toNanos() / 1e9);
   }
 
-  private void target(TargetSeries series) {
+  private static void target(TargetSeries series, MetricSet metrics) {
     double seconds = 0;
     double sum = 0;
     double max = Double.NEGATIVE_INFINITY;
@@ -74,7 +70,7 @@ final class RunMetrics {
     metrics.gauge("target.max", attributes(series.metric()), max);
   }
 
-  private void finding(Finding finding) {
+  private static void finding(Finding finding, MetricSet metrics) {
     Map<String, String> its = new HashMap<>(attributes(finding.metric()));
     its.put("finding", finding.text());
     its.put("finding.kind", CommonMetrics.word(finding.kind()));
