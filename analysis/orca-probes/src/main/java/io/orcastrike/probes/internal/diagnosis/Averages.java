@@ -1,6 +1,7 @@
 package io.orcastrike.probes.internal.diagnosis;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /** Sums and averages of a figure of some items. */
@@ -21,6 +22,10 @@ final class Averages {
 
   static <T> double sum(List<T> items, ToDoubleFunction<T> value) {
     return items.stream().mapToDouble(value).sum();
+  }
+
+  static double sum(Map<?, Double> amounts) {
+    return amounts.values().stream().mapToDouble(Double::doubleValue).sum();
   }
 
   /** Returns the median of a number in the second half of some items, over that in the first. */

@@ -1,5 +1,6 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.Averages.sum;
 import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
 import static io.orcastrike.probes.internal.diagnosis.Cutoffs.MIN_SAMPLES;
 import static io.orcastrike.probes.internal.diagnosis.Cutoffs.NOTABLE;
@@ -438,9 +439,5 @@ final class DatabaseFindings {
 
   private static <K> K largest(Map<K, Double> counts) {
     return counts.entrySet().stream().max(Map.Entry.comparingByValue()).orElseThrow().getKey();
-  }
-
-  private static double sum(Map<?, Double> counts) {
-    return counts.values().stream().mapToDouble(Double::doubleValue).sum();
   }
 }

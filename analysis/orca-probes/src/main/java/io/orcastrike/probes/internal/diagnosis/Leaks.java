@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  * <p>A rate is the slope between the medians of two halves (Brown and Mood, 1951), which spikes do
  * not move.
  */
-final class Leaks {
+record Leaks(int from, int length) {
   private static final int MIN_SECONDS = 600;
   private static final int PARTS = 4;
 
@@ -33,14 +33,6 @@ final class Leaks {
 
   /** Pools add a few threads or files by chance. */
   private static final int MIN_COUNT = 10;
-
-  private final int from;
-  private final int length;
-
-  private Leaks(int from, int length) {
-    this.from = from;
-    this.length = length;
-  }
 
   /**
    * Returns a warning for each leak and each heap that cannot be judged, given the load after

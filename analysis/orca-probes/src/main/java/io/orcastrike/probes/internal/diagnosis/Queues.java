@@ -1,5 +1,6 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.Averages.sum;
 import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
 import static io.orcastrike.probes.internal.diagnosis.Cutoffs.NOTABLE;
 import static java.util.Comparator.comparingDouble;
@@ -144,10 +145,6 @@ final class Queues {
                   first.standsStill() && first.rose(MIN_FULL),
                   growths);
             });
-  }
-
-  private static double sum(Map<String, Double> amounts) {
-    return amounts.values().stream().mapToDouble(Double::doubleValue).sum();
   }
 
   /** The series of the thread dumps are left out, since the dumps themselves say more. */

@@ -309,11 +309,9 @@ final class RequestLines {
 
   /** Returns the candidate for the threads at a bottleneck, and the requests that wait for them. */
   Optional<CandidateFinding> bottleneckCandidate(double waiting) {
-    if (bottleneck.isEmpty()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        candidate(atBottleneck.usual(holdups()), atBottleneck.count() + waiting, bottleneck));
+    return bottleneck.map(
+        any ->
+            candidate(atBottleneck.usual(holdups()), atBottleneck.count() + waiting, bottleneck));
   }
 
   CandidateFinding follow(BusyPool pool, double requests) {

@@ -1,5 +1,6 @@
 package io.orcastrike.probes.internal.diagnosis;
 
+import static io.orcastrike.probes.internal.diagnosis.Averages.sum;
 import static io.orcastrike.probes.internal.diagnosis.Cutoffs.HALF;
 
 import io.orcastrike.probes.internal.diagnosis.Link.Flaw;
@@ -94,7 +95,7 @@ final class StatementFlaws {
         statements.stream()
             .filter(each -> each.flaw() == Flaw.REPEATED || each.flaw() == Flaw.RETURNS_TOO_MUCH)
             .toList();
-    return allTrips(wasteful) > HALF * allTrips(statements)
+    return sum(wasteful, StatementFlaws::trips) > HALF * sum(statements, StatementFlaws::trips)
         ? wasteful.stream().max(Comparator.comparingDouble(StatementFlaws::trips))
         : Optional.empty();
   }
@@ -102,10 +103,6 @@ final class StatementFlaws {
   /** Returns the first of the heaviest statements that has a flaw. */
   Optional<Statement> heavyWithFlaw() {
     return statements.stream().limit(HEAVIEST).filter(each -> each.flaw() != Flaw.NONE).findFirst();
-  }
-
-  private static double allTrips(List<Statement> statements) {
-    return statements.stream().mapToDouble(StatementFlaws::trips).sum();
   }
 
   private static double trips(Statement statement) {

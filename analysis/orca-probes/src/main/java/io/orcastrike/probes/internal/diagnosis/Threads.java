@@ -52,7 +52,8 @@ final class Threads {
     times.forEach(
         (site, time) ->
             add(
-                new SampledThread(List.of(), site, Activity.CARRIER, "", "", null),
+                new SampledThread(
+                    List.of(), site, List.of(), Activity.CARRIER, "", "", Optional.empty(), null),
                 time.toMillis() / 1e3));
   }
 

@@ -29,17 +29,6 @@ public record SampledThread(
   /** The resource of a thread that logs faster than the log's own thread can write. */
   public static final String LOG_QUEUE = "the queue of an asynchronous log appender";
 
-  /** Creates a thread that is in no library. */
-  public SampledThread(
-      List<Frame> frames,
-      Site site,
-      Activity activity,
-      String description,
-      String resource,
-      @Nullable SampledThread blocker) {
-    this(frames, site, List.of(), activity, description, resource, Optional.empty(), blocker);
-  }
-
   /** Returns the end of the chain of blockers. */
   public SampledThread root() {
     return blocker == null ? this : blocker.root();

@@ -37,10 +37,6 @@ public record ThreadDump(
    * @param isListener whether they are message listeners
    */
   public record Pool(String name, Map<SampledThread, Integer> workers, boolean isListener) {
-    /** Creates the pool of an executor. */
-    public Pool(String name, Map<SampledThread, Integer> workers) {
-      this(name, workers, false);
-    }
 
     /** Returns the series with the number of workers in all pools. */
     public static TargetMetric metric(String source) {

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,9 +63,9 @@ final class PageRecorder {
     }
   }
 
-  /** Returns the metrics to read from a page. */
-  Predicate<String> metrics() {
-    return metric -> wanted.contains(metric) || QueueNames.isRelevant(metric);
+  /** Tells whether to read a metric from a page. */
+  boolean isWanted(String metric) {
+    return wanted.contains(metric) || QueueNames.isRelevant(metric);
   }
 
   void add(Scrape scrape) {

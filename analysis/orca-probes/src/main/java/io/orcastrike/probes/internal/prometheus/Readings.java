@@ -350,15 +350,12 @@ final class Readings {
         metric.endsWith("_seconds_max") || !series.getFirst().label("quantile").isEmpty();
     DoubleStream known = values(series).filter(value -> !Double.isNaN(value));
     double value = known.reduce(isPeak ? Math::max : Double::sum).orElse(Double.NaN);
-    add(name, metric.endsWith("_bytes") ? Kind.BYTES : Kind.NUMBER, name, value);
+    Kind kind = metric.endsWith("_bytes") ? Kind.BYTES : Kind.NUMBER;
+    add(new TargetMetric(source, name, kind, name), value);
   }
 
   private DoubleStream values(List<SeriesName> series) {
     return series.stream().mapToDouble(page::value);
-  }
-
-  private void add(String name, Kind kind, String description, double value) {
-    add(new TargetMetric(source, name, kind, description), value);
   }
 
   private void add(TargetMetric metric, double value) {

@@ -14,7 +14,6 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Predicate;
 
 /** Scrapes one page during one run, with one request at a time. */
 public final class Scraper implements AutoCloseable {
@@ -31,7 +30,6 @@ public final class Scraper implements AutoCloseable {
   private final Recorder recorder;
   private final Duration interval;
   private final Duration timeout;
-  private final Predicate<String> metrics;
   private final HttpClient client;
   private final CountDownLatch tried = new CountDownLatch(1);
   private final CountDownLatch closing = new CountDownLatch(1);
@@ -61,7 +59,6 @@ public final class Scraper implements AutoCloseable {
     this.interval = interval;
     this.timeout = timeout;
     pages = new PageRecorder(endpoint.source(), named, recorder, interval);
-    metrics = pages.metrics();
     client = endpoint.newClient();
   }
 
@@ -119,7 +116,7 @@ public final class Scraper implements AutoCloseable {
     // The client's own timeout would not cover the body.
     Thread.Builder request = Thread.ofVirtual().name("orca-metrics-request");
     try {
-      record(TimeLimit.call(request, timeout, () -> endpoint.scrape(client, metrics)));
+      record(TimeLimit.call(request, timeout, () -> endpoint.scrape(client, pages::isWanted)));
     } catch (TimeoutException e) {
       failed(NO_ANSWER);
     } catch (ExecutionException e) {

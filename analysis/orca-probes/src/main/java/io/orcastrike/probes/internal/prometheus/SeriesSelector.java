@@ -7,18 +7,9 @@ import java.util.regex.Pattern;
 /**
  * A metric's name with optional conditions on its labels, in the syntax of PromQL.
  *
- * <p>Immutable.
+ * @param text the selector as the author wrote it
  */
-public final class SeriesSelector {
-  private final String text;
-  private final String metric;
-  private final List<Predicate<SeriesName>> conditions;
-
-  private SeriesSelector(String text, String metric, List<Predicate<SeriesName>> conditions) {
-    this.text = text;
-    this.metric = metric;
-    this.conditions = conditions;
-  }
+public record SeriesSelector(String text, String metric, List<Predicate<SeriesName>> conditions) {
 
   /**
    * Parses a selector.
@@ -51,15 +42,6 @@ public final class SeriesSelector {
             : label.value()::equals;
     Predicate<String> wanted = label.operator().startsWith("!") ? matches.negate() : matches;
     return series -> wanted.test(series.label(label.name()));
-  }
-
-  /** Returns the selector as the author wrote it. */
-  String text() {
-    return text;
-  }
-
-  String metric() {
-    return metric;
   }
 
   /** Tells whether the series it selects are combined into one. */

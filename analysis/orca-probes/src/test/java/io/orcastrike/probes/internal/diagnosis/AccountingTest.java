@@ -18,6 +18,7 @@ import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
@@ -175,7 +176,7 @@ class AccountingTest {
 
   @Test
   void blamesNoPoolWhoseQueueGrowsWhileResponseTimesStayTheSame() {
-    var audit = new ThreadDump.Pool("audit", Map.of(RESERVE, 2));
+    var audit = new ThreadDump.Pool("audit", Map.of(RESERVE, 2), false);
     target
         .dumps(
             s ->
@@ -210,8 +211,15 @@ class AccountingTest {
   void takesNoSingleLibraryThreadForABottleneck() {
     var tidying =
         new SampledThread(
-            List.of(), new Site("okhttp3", "okhttp3"), Activity.HTTP, "waiting", "", null);
-    var pool = new ThreadDump.Pool("cleaner", Map.of(tidying, 1));
+            List.of(),
+            new Site("okhttp3", "okhttp3"),
+            List.of(),
+            Activity.HTTP,
+            "waiting",
+            "",
+            Optional.empty(),
+            null);
+    var pool = new ThreadDump.Pool("cleaner", Map.of(tidying, 1), false);
     target.dumps(
         s -> new ThreadDump(Map.of(), false, false, Map.of(), s < 15 ? List.of() : List.of(pool)));
 

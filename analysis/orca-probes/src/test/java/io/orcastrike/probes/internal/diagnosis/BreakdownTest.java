@@ -16,6 +16,7 @@ import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** About 250 requests are delayed, and no line has half of them. */
@@ -24,7 +25,14 @@ class BreakdownTest {
 
   private static SampledThread at(Activity activity, String frames) {
     return new SampledThread(
-        List.of(), site(frames.split(" ", -1)), activity, activity.description(), "", null);
+        List.of(),
+        site(frames.split(" ", -1)),
+        List.of(),
+        activity,
+        activity.description(),
+        "",
+        Optional.empty(),
+        null);
   }
 
   private TargetModel spread(Activity activity, String first, String second, String third) {

@@ -25,7 +25,7 @@ class BusyPoolTest {
   private final TargetModel target = slowInSecondHalf();
 
   private static ThreadDump withPool(Map<SampledThread, Integer> requests, int busy) {
-    var pool = new ThreadDump.Pool("mailer", Map.of(JOB, busy));
+    var pool = new ThreadDump.Pool("mailer", Map.of(JOB, busy), false);
     return new ThreadDump(requests, false, false, Map.of(), busy == 0 ? List.of() : List.of(pool));
   }
 
@@ -53,8 +53,8 @@ class BusyPoolTest {
   @Test
   void prefersPoolThatFilledUpToOneThatWasAlwaysFull() {
     var joining = whenSlow(Map.of(thread("Job.run", THREAD, null), 250));
-    var audit = new ThreadDump.Pool("audit", Map.of(JOB, 2));
-    var billing = new ThreadDump.Pool("billing", Map.of(RESERVE, 2));
+    var audit = new ThreadDump.Pool("audit", Map.of(JOB, 2), false);
+    var billing = new ThreadDump.Pool("billing", Map.of(RESERVE, 2), false);
     IntFunction<List<ThreadDump.Pool>> pools =
         s -> s < 0 ? List.of() : s < 15 ? List.of(audit) : List.of(audit, billing);
     target.dumpsFromBeforeLoad(
@@ -73,7 +73,7 @@ class BusyPoolTest {
 
   private static String remedyWhileWorkersHoldConnections(SampledThread request) {
     var workers = Map.of(thread("Billing.open", POOL, RESERVE), 16, RESERVE, 4);
-    var pools = List.of(new ThreadDump.Pool("billing", workers));
+    var pools = List.of(new ThreadDump.Pool("billing", workers, false));
     var slow =
         new ThreadDump(
             Map.of(request, 250), false, false, TargetModel.dump(workers).users(), pools);

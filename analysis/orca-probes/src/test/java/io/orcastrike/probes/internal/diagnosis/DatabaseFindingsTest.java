@@ -349,7 +349,14 @@ class DatabaseFindingsTest {
 
   private static SampledThread querying(String method) {
     return new SampledThread(
-        List.of(), DumpExamples.site(method), Activity.SOCKET, "waiting", "PostgreSQL", null);
+        List.of(),
+        DumpExamples.site(method),
+        List.of(),
+        Activity.SOCKET,
+        "waiting",
+        "PostgreSQL",
+        Optional.empty(),
+        null);
   }
 
   /**
@@ -424,9 +431,11 @@ class DatabaseFindingsTest {
                     new SampledThread(
                         List.of(),
                         site,
+                        List.of(),
                         Activity.SOCKET,
                         "waiting for PostgreSQL",
                         "PostgreSQL",
+                        Optional.empty(),
                         null),
                     10));
     Link link =

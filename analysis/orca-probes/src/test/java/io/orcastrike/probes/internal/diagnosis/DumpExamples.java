@@ -11,6 +11,7 @@ import io.orcastrike.result.Finding;
 import io.orcastrike.result.Profile;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
@@ -34,9 +35,11 @@ final class DumpExamples {
     return new SampledThread(
         List.of(frame),
         Site.of(List.of(frame)),
+        List.of(),
         activity,
         activity.description(),
         activity == Activity.POOL ? "main" : "",
+        Optional.empty(),
         blocker);
   }
 

@@ -50,9 +50,11 @@ class OtherRequestsTest {
                     new SampledThread(
                         List.of(),
                         at.contains(".") ? site(at) : new Site(at, at),
+                        List.of(),
                         Activity.SLEEP,
                         "",
                         "",
+                        Optional.empty(),
                         null),
                     count));
     String failed = steps.substring(0, steps.indexOf('='));

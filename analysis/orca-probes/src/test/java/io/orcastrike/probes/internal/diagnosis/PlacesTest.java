@@ -30,7 +30,7 @@ class PlacesTest {
   @Test
   void showsRequestsHoldersAndPoolsFromOneSlowDump() {
     var requests = Map.of(thread("Cart.add", Activity.POOL, RESERVE), 40, LIST, 1);
-    var mailer = new ThreadDump.Pool("mailer", Map.of(JOB, 2));
+    var mailer = new ThreadDump.Pool("mailer", Map.of(JOB, 2), false);
     Map<Integer, ThreadDump> dumps =
         Map.of(
             3, TargetModel.dump(Map.of(LIST, 1)),
@@ -125,7 +125,9 @@ class PlacesTest {
   @Test
   void namesHolderOnAnotherLineOfTheSameMethod() {
     Site site = new Site("Billing.reserve", "Billing.reserve (line 90)");
-    var holder = new SampledThread(List.of(), site, Activity.RUNNING, "running", "", null);
+    var holder =
+        new SampledThread(
+            List.of(), site, List.of(), Activity.RUNNING, "running", "", Optional.empty(), null);
     target.threads(whenSlow(Map.of(thread("Billing.reserve", Activity.LOCK, holder), 40)));
 
     assertThat(places().getFirst().holder()).contains(site.label());
@@ -151,7 +153,7 @@ class PlacesTest {
 
   @Test
   void leavesOutThreadsThatWaitedThereBeforeTheLoadUnlessTheyMultiply() {
-    var pollers = List.of(new ThreadDump.Pool("pollers", Map.of(JOB, 3)));
+    var pollers = List.of(new ThreadDump.Pool("pollers", Map.of(JOB, 3), false));
     target.dumpsFromBeforeLoad(
         s ->
             new ThreadDump(

@@ -55,7 +55,15 @@ class RecordedRunsTest {
   private static SampledThread thread(
       String method, String caller, String handler, Activity activity, SampledThread blocker) {
     Site site = DumpExamples.site(handler, caller, method + ":12");
-    return new SampledThread(List.of(), site, activity, activity.description(), "", blocker);
+    return new SampledThread(
+        List.of(),
+        site,
+        List.of(),
+        activity,
+        activity.description(),
+        "",
+        Optional.empty(),
+        blocker);
   }
 
   private void dump(int second, int brochure, int cancel, int quote) {

@@ -23,6 +23,7 @@ import io.orcastrike.result.Finding;
 import io.orcastrike.result.Profile;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.DoublePredicate;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +42,9 @@ class RequestLinesTest {
   @Test
   void doesNotNameFrameworkThatSometimesRunsOnEventLoop() {
     Site library = new Site("org.springframework", "org.springframework");
-    var running = new SampledThread(List.of(), library, RUNNING, "running", "", null);
+    var running =
+        new SampledThread(
+            List.of(), library, List.of(), RUNNING, "running", "", Optional.empty(), null);
     target.dumps(s -> TargetModel.dump(s % 3 == 0 ? Map.of() : Map.of(running, 1)));
 
     assertThat(texts(target)).isEmpty();
@@ -235,7 +238,11 @@ class RequestLinesTest {
   void namesCallerInTheSameClassAsWellAsTheNextOutsideIt() {
     Site site = DumpExamples.site("Web.buy:1", "Cart.pay:2", "Bank.charge:3", "Bank.send:4");
     target.threads(
-        whenSlow(Map.of(new SampledThread(List.of(), site, SOCKET, "waiting", "", null), 200)));
+        whenSlow(
+            Map.of(
+                new SampledThread(
+                    List.of(), site, List.of(), SOCKET, "waiting", "", Optional.empty(), null),
+                200)));
 
     assertThat(texts(target).getFirst())
         .endsWith(

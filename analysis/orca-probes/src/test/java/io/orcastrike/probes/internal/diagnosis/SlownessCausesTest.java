@@ -108,7 +108,9 @@ class SlownessCausesTest {
   }
 
   private static Optional<String> remedyWhileLockIsHeldAt(Site site) {
-    var holder = new SampledThread(List.of(), site, Activity.SLEEP, "sleeping", "", null);
+    var holder =
+        new SampledThread(
+            List.of(), site, List.of(), Activity.SLEEP, "sleeping", "", Optional.empty(), null);
     var waiter =
         new SampledThread(
             List.of(),

@@ -257,7 +257,14 @@ class WaitChainsTest {
   private static SampledThread calledFrom(String caller, String entry, SampledThread thread) {
     Site site = DumpExamples.site(entry, caller, thread.site().method() + ":88");
     return new SampledThread(
-        thread.frames(), site, thread.activity(), thread.description(), "", thread.blocker());
+        thread.frames(),
+        site,
+        List.of(),
+        thread.activity(),
+        thread.description(),
+        "",
+        Optional.empty(),
+        thread.blocker());
   }
 
   private static Finding first(Map<SampledThread, Integer> threads) {

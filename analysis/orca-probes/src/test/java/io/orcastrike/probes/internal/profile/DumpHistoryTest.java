@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DumpHistoryTest {
@@ -20,9 +21,11 @@ class DumpHistoryTest {
         new SampledThread(
             Collections.nCopies(depth, new Frame("Shop", method, 1, true)),
             Site.of(List.of(new Frame(method, method, 1, true))),
+            List.of(),
             Activity.POOL,
             "waiting for " + method,
             method,
+            Optional.empty(),
             null);
     return new ThreadDump(Map.of(thread, 2), false, false, Map.of(), List.of());
   }

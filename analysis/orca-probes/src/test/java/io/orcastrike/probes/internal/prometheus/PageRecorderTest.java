@@ -215,7 +215,7 @@ class PageRecorderTest {
     PageRecorder typed = new PageRecorder("shop", List.of(), named, Duration.ofSeconds(1));
     for (int t = 0; t <= LAST; t++) {
       String text = (t == 7 ? "" : "# TYPE calls counter\n") + "calls " + (OLD + 10 * t) + "\n";
-      MetricsPage page = MetricsPage.parse(text, typed.metrics());
+      MetricsPage page = MetricsPage.parse(text, typed::isWanted);
       typed.add(new Scrape(page, Instant.ofEpochSecond(t), Duration.ZERO));
     }
     typed.end();
@@ -284,7 +284,7 @@ class PageRecorderTest {
   }
 
   private Scrape scrape(String page, Instant time, int millis) {
-    return new Scrape(MetricsPage.parse(page, pages.metrics()), time, Duration.ofMillis(millis));
+    return new Scrape(MetricsPage.parse(page, pages::isWanted), time, Duration.ofMillis(millis));
   }
 
   private void assertRecorded(double max, double total, double seconds) {

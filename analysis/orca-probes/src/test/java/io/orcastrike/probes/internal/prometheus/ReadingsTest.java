@@ -326,8 +326,8 @@ class ReadingsTest {
     Values values = new Values();
     PageRecorder pages = new PageRecorder("shop", selectors, values, Duration.ofSeconds(4));
     Instant later = Instant.ofEpochSecond(4);
-    pages.add(new Scrape(MetricsPage.parse(before, pages.metrics()), Instant.EPOCH, Duration.ZERO));
-    pages.add(new Scrape(MetricsPage.parse(after, pages.metrics()), later, Duration.ZERO));
+    pages.add(new Scrape(MetricsPage.parse(before, pages::isWanted), Instant.EPOCH, Duration.ZERO));
+    pages.add(new Scrape(MetricsPage.parse(after, pages::isWanted), later, Duration.ZERO));
     pages.end();
     return values.all.stream().filter(each -> each.to().equals(later)).toList();
   }
