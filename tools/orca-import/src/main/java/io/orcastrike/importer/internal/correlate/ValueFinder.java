@@ -87,12 +87,9 @@ final class ValueFinder {
 
   /** Finds a hidden field that a script has sent, unless its name has other values on the page. */
   Optional<Extractor> inHiddenField(Field field) {
-    Expression selector = text("input[type=hidden][name='%s']".formatted(field.name()));
+    String selector = "input[type=hidden][name='%s']".formatted(field.name());
     return Set.of(field.value()).equals(hidden.get(field.name()))
-        ? Optional.of(
-            new Extractor(
-                field.name(),
-                response -> response.invoke("page").invoke("attribute", selector, text("value"))))
+        ? Optional.of(new Extractor(field.name(), attribute(selector, "value")))
         : Optional.empty();
   }
 
@@ -124,6 +121,10 @@ final class ValueFinder {
   /** Reads the whole body of a response, without the space around it. */
   static Expression strippedBody(Expression response) {
     return response.invoke("text").invoke("strip");
+  }
+
+  private static UnaryOperator<Expression> attribute(String selector, String key) {
+    return response -> response.invoke("page").invoke("attribute", text(selector), text(key));
   }
 
   private static Expression urlDecoded(Expression value) {
@@ -184,11 +185,7 @@ final class ValueFinder {
           String name = each.attr("name");
           String selector = name.matches("[\\w.:$-]+") ? "[name=" + name + "]" : "[" + key + "]";
           if (each.equals(page.selectFirst(selector))) {
-            return Optional.of(
-                new Extractor(
-                    name,
-                    response ->
-                        response.invoke("page").invoke("attribute", text(selector), text(key))));
+            return Optional.of(new Extractor(name, attribute(selector, key)));
           }
         }
       }

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,7 +78,7 @@ final class CallWriter {
     this.link = RecordedLink.find(before, exchange);
     this.form = link.isPresent() ? Optional.empty() : RecordedForm.find(before, exchange);
     this.suffix = actions.suffix(exchange);
-    this.checks = checks(visit, exchange, form, values);
+    this.checks = checks();
   }
 
   /** Says what the user must add to the call, if the recording lacks its body. */
@@ -110,9 +111,10 @@ final class CallWriter {
       options.add(call("withResources"));
     }
     require().ifPresent(options::add);
+    List<Call> settings = Stream.concat(ownHeaders.stream(), options.stream()).toList();
     Expression once =
-        form.map(each -> submit(each, action, ownHeaders, options))
-            .or(() -> link.flatMap(each -> follow(each, action, ownHeaders, options)))
+        form.map(each -> submit(each, action, settings))
+            .or(() -> link.flatMap(each -> follow(each, action, settings)))
             .orElseGet(() -> send(action, ownHeaders, options));
     Poll poll = exchange.poll();
     return poll == null ? once : repeat(once, poll);
@@ -146,8 +148,7 @@ final class CallWriter {
     return call("acceptStatus", new Numeral(exchange.status(), reason));
   }
 
-  private static List<Expression> checks(
-      Visit visit, Exchange exchange, Optional<RecordedForm> form, CallValues values) {
+  private List<Expression> checks() {
     List<Expression> checks = new ArrayList<>(Checks.of(visit, exchange, form));
     boolean isLogin = form.filter(each -> values.hasPassword(each.filled())).isPresent();
     if (isLogin && exchange.isPage() && exchange.passwordInputs().isEmpty()) {
@@ -165,14 +166,12 @@ final class CallWriter {
     return Optional.of(call("require", arguments));
   }
 
-  private Expression submit(
-      RecordedForm form, Optional<String> action, List<Call> ownHeaders, List<Call> options) {
+  private Expression submit(RecordedForm form, Optional<String> action, List<Call> settings) {
     String route = route();
     boolean isLogin =
         values.hasPassword(form.filled())
             && !route.matches("(?i).*(regist|sign.?up|join|passw|new|add).*");
-    List<Call> calls = new ArrayList<>(ownHeaders);
-    calls.addAll(options);
+    List<Call> calls = new ArrayList<>(settings);
     calls.add(call("submit", request.filledIn(form)));
     Optional<String> name = isLogin ? Optional.of("log in") : action;
     return new Chain(name.map(this::named).orElseGet(() -> step(route)), calls, Wrap.IF_LONG);
@@ -180,14 +179,13 @@ final class CallWriter {
 
   /** Reads a link from its page; empty if the recorded URL will do. */
   private Optional<Expression> follow(
-      RecordedLink link, Optional<String> action, List<Call> ownHeaders, List<Call> options) {
+      RecordedLink link, Optional<String> action, List<Call> settings) {
     Optional<String> selector = link.selector(values);
     if (selector.isEmpty()) {
       return Optional.empty();
     }
     Expression page = variables.response(link.page()).invoke("page");
-    List<Call> calls = new ArrayList<>(ownHeaders);
-    calls.addAll(options);
+    List<Call> calls = new ArrayList<>(settings);
     calls.add(call("get", page.invoke("attribute", text(selector.get()), text("href"))));
     Expression start = action.map(this::named).orElseGet(() -> step(route()));
     return Optional.of(new Chain(start, calls, Wrap.IF_LONG));
