@@ -85,8 +85,10 @@ public class Notes {
   private Page load(String owner) {
     return new Page(
         owner,
-        database.queryForList(
-            "select distinct text from note where owner = ?", String.class, owner));
+        database.query(
+            "select distinct text from note where owner = ?",
+            (row, number) -> row.getString(1),
+            owner));
   }
 
   private ResponseEntity<List<String>> send(String account, Page page) {
