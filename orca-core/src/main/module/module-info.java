@@ -1,4 +1,4 @@
-/** Leader and drones, what a run came to, and what transports, sinks and loaders implement. */
+/** The leader and the drones, the results of a run, and the interfaces of transports, sinks and loaders. */
 @SuppressWarnings({"requires-automatic", "module"}) // HdrHistogram has no module name of its own
 module io.orcastrike.core {
   requires transitive io.orcastrike.api;

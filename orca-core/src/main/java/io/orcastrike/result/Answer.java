@@ -5,7 +5,7 @@ import io.orcastrike.api.internal.Formats;
 import java.util.List;
 
 /**
- * What a run came to, in the words that the terminal and the report use. The wording is for people
+ * The result of a run, in the words that the terminal and the report use. The wording is for people
  * and may change; a program should read {@link RunOutcome#passed} and {@link RunReport#faults}. The
  * texts may contain anything that a test or a target wrote, so escape them for your output.
  *

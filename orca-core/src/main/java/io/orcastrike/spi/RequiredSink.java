@@ -50,6 +50,6 @@ final class RequiredSink extends ForwardingSink implements IntervalSink {
       return intervals.delivery();
     }
     boolean complete = reported;
-    return new Delivery(name(), complete, complete ? "report delivered" : "report not delivered");
+    return new Delivery(name(), complete, complete ? "report accepted" : "report not delivered");
   }
 }

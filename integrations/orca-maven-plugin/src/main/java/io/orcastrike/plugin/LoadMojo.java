@@ -52,7 +52,7 @@ abstract class LoadMojo extends OrcaMojo {
   @Parameter(property = "orca.baselineIgnore")
   private @Nullable String baselineIgnore;
 
-  /** The smallest allowance for times and throughput, such as {@code 30%}. */
+  /** The smallest allowance for times, CPU time and throughput, such as {@code 30%}. */
   @Parameter(property = "orca.minChange")
   private @Nullable String minChange;
 

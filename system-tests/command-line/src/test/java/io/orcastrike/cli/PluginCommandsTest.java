@@ -129,7 +129,7 @@ class PluginCommandsTest {
 
     Files.delete(note);
     console.with("ORCA_PLUGINS", "a.classpath").with("ORCA_SINK", ADDRESS);
-    assertThat(ends(0, "sink replay " + out)).contains("notes: report delivered");
+    assertThat(ends(0, "sink replay " + out)).contains("notes: report accepted");
     assertThat(note).hasContent(written);
   }
 

@@ -65,7 +65,7 @@ class SchemaTest {
     others.put("answer", Answer.class);
     others.put("deliveries", Deliveries.class);
     return SchemaOfRecords.of(
-        ResultJson.schema(), "What a load test came to", RunReport.class, others);
+        ResultJson.schema(), "The result of a load test", RunReport.class, others);
   }
 
   @Test

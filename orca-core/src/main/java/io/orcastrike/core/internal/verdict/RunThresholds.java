@@ -33,7 +33,7 @@ final class RunThresholds {
   private int lastSuccess;
 
   /**
-   * What the thresholds came to.
+   * The results of the thresholds.
    *
    * @param results of those that decide the verdict
    * @param unmet those of them on the load that did not pass

@@ -1,4 +1,4 @@
-/** Tells a chat what a run came to. */
+/** Posts the outcome of a run to a chat. */
 @NullMarked
 package io.orcastrike.samples.chat;
 

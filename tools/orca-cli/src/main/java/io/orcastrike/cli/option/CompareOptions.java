@@ -11,7 +11,7 @@ public final class CompareOptions {
       names = "--min-change",
       paramLabel = "SHARE",
       converter = PercentConverter.class,
-      description = "Smallest allowance for times and throughput; 20%% by default.")
+      description = "Smallest allowance for times, CPU time and throughput; 20%% by default.")
   double minChange = CompareSettings.DEFAULT.minChange();
 
   @Option(

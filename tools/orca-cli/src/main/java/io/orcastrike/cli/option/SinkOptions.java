@@ -28,7 +28,9 @@ public final class SinkOptions {
 
   @Option(
       names = "--sink-required",
-      description = "Fail the run if a sink is unavailable or rejects the results.")
+      description =
+          "Fail the run if a sink is unavailable or rejects the report. A sink that only posts the"
+              + " outcome cannot fail it.")
   boolean required;
 
   @Option(
