@@ -218,7 +218,7 @@ public final class Plan {
     /**
      * Adds a threshold. It replaces only a default threshold on the same figure, and only for the
      * requests that it covers. A threshold on the error rate of the whole run replaces no default
-     * if its limit is 5% or less.
+     * if its limit is 5% or less, unless it has {@code from} or {@code until}.
      */
     public Builder threshold(Threshold threshold) {
       thresholds.add(threshold);

@@ -253,9 +253,9 @@ public final class Threshold {
   }
 
   /**
-   * Aborts the run as soon as this threshold is breached. Without a window, the running total is
-   * evaluated. A lower limit on a count, a throughput or a highest value is checked only at the end
-   * of the run.
+   * Aborts the run as soon as this threshold is breached. Without a window, the figure so far is
+   * evaluated, and a lower limit on a count, a throughput or a highest value is checked only at the
+   * end of the run.
    */
   @CheckReturnValue
   public Threshold abort() {

@@ -153,6 +153,7 @@ class DocumentFieldsTest {
     documents.add(events.started());
     documents.addAll(events.since(SampleReports.progress(report, 20)));
     documents.addAll(events.ended(report));
+    documents.add(events.concluded(report.outcome(io.orcastrike.result.Deliveries.NONE)));
     documents.addAll(new SummaryDocuments(run, report).all());
     report.targetSeries().forEach(series -> documents.addAll(TargetDocuments.of(run, series)));
     return documents.stream().map(DocumentFieldsTest::json).toList();

@@ -40,7 +40,8 @@ class RealRunAgainTest {
     assertThat(again.delivery().complete()).isTrue();
     int all = before.values().stream().mapToInt(size -> size).sum();
     assertThat(again.delivery().text())
-        .isEqualTo("%1$s documents (%1$s already indexed)".formatted(all));
+        .isEqualTo(
+            "%1$s documents (%1$s already indexed)".formatted(all - 1)); // without the outcome
   }
 
   @Test

@@ -54,7 +54,8 @@ class RealRunTest {
     int all =
         new DataStreams(namespace)
             .all().stream().mapToInt(name -> api.documents(name).size()).sum();
-    assertThat(delivery.text()).isEqualTo(all + " documents");
+    // The outcome is sent after the delivery was counted.
+    assertThat(delivery.text()).isEqualTo((all - 1) + " documents");
   }
 
   @Test

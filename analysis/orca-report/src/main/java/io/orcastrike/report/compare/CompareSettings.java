@@ -23,8 +23,8 @@ public final class CompareSettings {
   }
 
   /**
-   * Returns a copy with another smallest allowance of times and throughput, as a share of the
-   * figure before.
+   * Returns a copy with another smallest allowance of times, CPU time and throughput, as a share of
+   * the figure before.
    *
    * @throws IllegalArgumentException if the share is not 0 to 1
    */
@@ -36,7 +36,10 @@ public final class CompareSettings {
     return new CompareSettings(share, minDifference);
   }
 
-  /** Returns the smallest allowance of times and throughput, as a share of the figure before. */
+  /**
+   * Returns the smallest allowance of times, CPU time and throughput, as a share of the figure
+   * before.
+   */
   public double minChange() {
     return minChange;
   }

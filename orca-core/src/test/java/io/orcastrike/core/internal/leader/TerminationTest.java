@@ -40,7 +40,7 @@ class TerminationTest {
   void leavesTimeForTheResultIfEverythingHangs() {
     termination.asked(StopReason.terminated("SIGTERM"));
     assertThat(Stream.of(Stage.values()).map(this::hang))
-        .containsExactly(1_000L, 3_500L, 4_000L, 5_500L, 6_000L);
+        .containsExactly(1_000L, 3_500L, 4_000L, 4_200L, 5_500L, 6_000L);
   }
 
   @Test
