@@ -5,6 +5,7 @@ import static org.assertj.core.data.Percentage.withPercentage;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.LivePage;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.ProgressData;
@@ -104,7 +105,7 @@ class DiagnosisInBrowserTest {
               .targetSeries(REPORT.targetSeries())
               .build());
       browser.await("document.querySelector('#chart-lane-4 .reading')?.textContent === 'max 38'");
-      page.ended(REPORT);
+      page.concluded(REPORT.outcome(Deliveries.NONE));
       page.close();
       browser.await(
           "document.querySelector('#findings') && document.querySelector('#chart-lane-4 canvas')");

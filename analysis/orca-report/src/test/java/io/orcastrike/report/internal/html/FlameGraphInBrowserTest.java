@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.orcastrike.report.LivePage;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Profile.Frame;
 import io.orcastrike.result.Profile.Stack;
 import io.orcastrike.result.RunReport;
@@ -104,7 +105,7 @@ class FlameGraphInBrowserTest {
       page.started(report.info());
       page.progressed(SampleReports.progress(report, 5));
       browser.await("document.querySelector('#chart-latency canvas')");
-      page.ended(report);
+      page.concluded(report.outcome(Deliveries.NONE));
       page.close();
       browser.await("document.querySelectorAll('.flames svg').length === 2");
       assertThat(browser.complaints()).isEmpty();
