@@ -110,7 +110,9 @@ class SwarmElasticsearchTest {
     assertThat(delivery.path("text").asText())
         .matches(
             String.format(
-                Locale.ROOT, "%,d documents( \\(.* already indexed\\))?", documents("killed")));
+                Locale.ROOT,
+                "%,d documents( \\(.* already indexed\\))?",
+                documents("killed") - 1)); // without the outcome
   }
 
   @Test
