@@ -10,10 +10,10 @@ import java.util.stream.Stream;
  *
  * <p>Immutable.
  *
- * @param scenario empty: every scenario
- * @param scope what is measured within it
- * @param step the name for {@link Scope#STEP}; with {@link Scope#EACH_REQUEST}, the one request
- *     that is being evaluated, if any
+ * @param scenario the name of the scenario, or empty for all scenarios
+ * @param scope what is measured in the selected scenarios
+ * @param step the name of the step, which {@link Scope#STEP} requires. With {@link
+ *     Scope#EACH_REQUEST}, it is present only in the result for a single request.
  */
 @Experimental
 public record Selector(Optional<String> scenario, Scope scope, Optional<String> step) {

@@ -33,8 +33,8 @@ public interface RunReport {
   Validity validity();
 
   /**
-   * Returns all that went wrong, the most important first. The {@link Fault.Decisive} faults say
-   * why the run did not pass.
+   * Returns everything that went wrong, the most important first. The {@link Fault.Decisive} faults
+   * say why the run did not pass.
    */
   @Experimental
   List<Fault> faults();
@@ -45,15 +45,15 @@ public interface RunReport {
     return faults().stream().filter(type::isInstance).map(type::cast).toList();
   }
 
-  /** Tells whether the run had load, and no {@link Fault.DataMissing} is among its faults. */
+  /** Tells whether load was generated, and the run has no {@link Fault.DataMissing} fault. */
   @Experimental
   default boolean hasAllData() {
     return validity() != Validity.NO_LOAD && faults(Fault.DataMissing.class).isEmpty();
   }
 
   /**
-   * Returns the answer about the load alone, for a sink to show. {@link RunOutcome#answer} also
-   * covers the sinks and a baseline.
+   * Returns the summary that Orca prints at the end of a run, based on the load alone. {@link
+   * RunOutcome#answer} also covers failed sinks and the comparison with a baseline.
    */
   Answer loadAnswer();
 
@@ -62,15 +62,15 @@ public interface RunReport {
   RunOutcome outcome(Deliveries deliveries);
 
   /**
-   * Returns all reasons why the run did not pass, each with any advice; empty if it passed. The
-   * answer spreads them over its parts. The wording may change.
+   * Returns every reason why the run did not pass, as a sentence with any advice; empty if it
+   * passed. The wording may change.
    */
   @Experimental
   List<String> reasons();
 
   /**
-   * Returns all else that went wrong, each with any advice, even if the run passed. The answer has
-   * only those that bear on the verdict. The wording may change.
+   * Returns the problems that did not decide the verdict, as sentences with any advice. A run that
+   * passed can have warnings too. The wording may change.
    */
   @Experimental
   List<String> warnings();
@@ -92,7 +92,7 @@ public interface RunReport {
 
   /**
    * Returns the figures of requests, steps and iterations after the warm-up, as thresholds judge
-   * them. They do not allow for lost data, so check the {@link #verdict} too.
+   * them. They lack any data that was lost, so check the {@link #verdict} too.
    */
   Stats measured();
 
@@ -122,8 +122,8 @@ public interface RunReport {
   List<SlowIteration> slowest();
 
   /**
-   * Returns the slowest traced iterations of each scenario, slowest first, excluding warm-up. Those
-   * with errors are among the examples of the errors.
+   * Returns the slowest traced iterations of each scenario, slowest first, excluding warm-up.
+   * Traced iterations that had errors are listed as examples in {@link #errors}.
    */
   @Experimental
   List<SlowIteration> slowestTraced();
@@ -163,13 +163,16 @@ public interface RunReport {
   @Experimental
   List<ProbeResult> probes();
 
-  /** Returns what an iteration cost the target: well-known costs, then counters by name. */
+  /**
+   * Returns the work that the target did per iteration: first the built-in costs, such as CPU time,
+   * and then its counters by name.
+   */
   @Experimental
   List<CostResult> costs();
 
   /**
-   * Returns the 200 heaviest statements of the target's databases, those that took the most time
-   * first, and then the sum of any others.
+   * Returns the 200 SQL statements that took the most time in the target's databases, in that
+   * order, followed by the sum of any others.
    */
   @Experimental
   List<StatementResult> statements();
@@ -180,15 +183,15 @@ public interface RunReport {
 
   /**
    * Returns why responses were slow: any deadlock, and then the largest causes, the most important
-   * first. At most one finding is on garbage collection and a lack of processors.
+   * first. Garbage collection and a lack of processors together give at most one finding.
    */
   @Experimental
   List<Finding> findings();
 
   /**
-   * Returns where the delayed requests were. Those are the requests that were in flight in the slow
-   * seconds, beyond their number in the fast ones. If thresholds failed for some steps, only their
-   * requests count. The list is empty unless a run with probes was slow.
+   * Returns where in the target the delayed requests were. If 50 requests were in flight during the
+   * slow seconds and 5 during the fast ones, 45 count as delayed. If thresholds failed for some
+   * steps, only their requests count. The list is empty unless a run with probes was slow.
    */
   @Experimental
   List<RequestLocation> requestLocations();

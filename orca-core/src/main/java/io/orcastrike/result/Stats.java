@@ -11,8 +11,8 @@ import java.util.OptionalDouble;
 /**
  * The figures of a run, or of a part of it, for either the measured load or the warm-up. They form
  * a tree: a run has scenarios, a scenario has its iterations, groups and requests, and a request
- * has phases. A run or a scenario has the figures of all its requests together. A {@linkplain
- * #workload workload} is a run of its own, with its part of each scenario.
+ * has phases. A run or a scenario has the figures of all its requests together. Each {@linkplain
+ * #workload workload} has a tree of the same shape, with only the iterations that it started.
  *
  * <p>Narrow it as you would a {@link io.orcastrike.api.Metric}. A threshold judges the same figure:
  *
@@ -24,8 +24,9 @@ import java.util.OptionalDouble;
  * }</pre>
  *
  * <p>A name that was not recorded has a count of 0, and no other figures. Times have three
- * significant digits, leave out pauses, and are those of successes. An arrival's first request
- * counts from when the arrival was due, and so do the groups around it and its iteration.
+ * significant digits, leave out pauses, and are those of successes. At an arrival rate, an
+ * iteration is timed from its scheduled start, even if it began late. So are its first request and
+ * the groups around that request.
  *
  * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
@@ -50,9 +51,10 @@ public interface Stats {
     REQUEST,
     /**
      * The requests of a scenario that have no name. An iteration without steps counts as one such
-     * request. The following count as one without a time: an iteration or a group that failed
-     * without a failed request, and an iteration that only polled, or only held a socket or a
-     * stream after the warm-up. A request without a time adds nothing to a throughput.
+     * request. Two other cases count as one request each, but have no time and add nothing to the
+     * throughput. The first is an iteration or a group that failed although none of its requests
+     * did. The second is an iteration that only polled, or that only held a socket or a stream
+     * after the warm-up.
      */
     UNNAMED,
     /** A detail of a request, such as connecting or the gap between two messages. */
@@ -66,7 +68,8 @@ public interface Stats {
 
   /**
    * Returns the name of the workload, scenario or step, as thresholds know it; otherwise it is
-   * empty. That of a phase begins with its request's, as in {@code catalog > first byte}.
+   * empty. The name of a phase begins with the name of its request, as in {@code catalog > first
+   * byte}.
    */
   String name();
 
@@ -80,8 +83,9 @@ public interface Stats {
   long timeouts();
 
   /**
-   * Returns how many iterations were cut off, and how many of anything ended because a drone ran
-   * out of a resource. A step that was cut off is not counted at all.
+   * Returns how many ended because a drone ran out of a resource, such as open files. For
+   * iterations, it also counts those that Orca cut off. A step that was cut off is not counted at
+   * all.
    */
   long interrupted();
 
@@ -89,16 +93,17 @@ public interface Stats {
   long afterLoad();
 
   /**
-   * Returns the successes per second that ended between the end of the warm-up and the end of the
-   * load, whenever they began; for the warm-up, those that ended in it. They are divided by the
-   * {@linkplain #loadTime time under load}, or by one second if that is longer. It is empty if
-   * nothing was recorded, or no time has passed.
+   * Returns the successes per second. A success counts if it ended during the measured load, or
+   * during the warm-up for the figures of the warm-up, no matter when it began. The count is
+   * divided by the {@linkplain #loadTime time under load}, but by at least one second. The result
+   * is empty if nothing was recorded, or no time has passed.
    */
   OptionalDouble throughput();
 
   /**
-   * Returns how long any workload that recorded these figures had measured load; for the warm-up,
-   * how long any warmed up.
+   * Returns the time during which at least one of the workloads behind these figures generated
+   * measured load. For the figures of the warm-up, it is the time during which at least one was
+   * warming up.
    */
   Duration loadTime();
 
@@ -128,7 +133,7 @@ public interface Stats {
 
   /**
    * Returns its parts: scenarios in the order of the plan, and steps in the order of the journey. A
-   * group or request that is used in several places has its own parts only in the first.
+   * group or request that is used in several places has children only where it first appears.
    */
   List<Stats> children();
 
