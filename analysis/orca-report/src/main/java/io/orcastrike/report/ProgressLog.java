@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * Logs a run's progress as one line of {@code key=value} every ten seconds, and one line each when
  * it begins to wait for the last iterations and when verification begins. Requests, failures and
  * times are of the last ten seconds. So are arrivals, in the unit of the plan, unless they are too
- * rare for that. Failed limits and trouble of the drones appear only if there are any.
+ * rare for that. Failed thresholds and trouble of the drones appear only if there are any.
  *
  * <pre>{@code
  * Orca.test(ShopTest::new).sink(new ProgressLog(log::info)).start();

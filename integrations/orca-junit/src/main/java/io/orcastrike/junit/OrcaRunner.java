@@ -264,7 +264,7 @@ public final class OrcaRunner {
     String head =
         String.format(
             Locale.ROOT,
-            "smoke run of %s: limits are not checked\n  iterations: %,d succeeded, %,d failed",
+            "smoke run of %s: thresholds are not checked\n  iterations: %,d succeeded, %,d failed",
             report.info().plan(),
             report.iterationTotals().succeeded(),
             report.iterationTotals().failed());

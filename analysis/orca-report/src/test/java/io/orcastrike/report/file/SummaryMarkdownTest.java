@@ -89,7 +89,7 @@ class SummaryMarkdownTest {
 
     assertThat(SummaryMarkdown.text(report))
         .contains("within Orca's default limits")
-        .doesNotContain("| limit on |", "failed requests");
+        .doesNotContain("| threshold |", "failed requests");
   }
 
   @Test

@@ -37,7 +37,9 @@ class ThresholdSummaryTest {
 
     assertThat(TextSummary.of(report()).brief())
         .containsSubsequence(
-            "scenario \"s8\"", "5% by default", "6 more limits in the report, of which 0 passed")
+            "scenario \"s8\"",
+            "5% by default",
+            "6 more thresholds in the report, of which 0 passed")
         .doesNotContain("s9", "Why");
     assertThat(List.of(ReportPage.of(report()).html(), SummaryMarkdown.text(report())))
         .allSatisfy(
@@ -106,7 +108,7 @@ class ThresholdSummaryTest {
         .allSatisfy(
             text ->
                 assertThat(text)
-                    .contains("default limits", "Add a limit of your own")
+                    .contains("default limits", "Add a threshold of your own")
                     .doesNotContain("within its limits"));
     assertThat(SummaryMarkdown.text(SampleReports.neverBegan())).doesNotContain("limit");
   }

@@ -6,13 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds out whether a limit failed in separate bursts, as it does if a periodic job stalls the
+ * Finds out whether a threshold failed in separate bursts, as it does if a periodic job stalls the
  * service.
  *
  * <p>Used by one thread at a time.
  */
 final class Bursts {
-  /** A burst is over when the limit has held for this many seconds in a row. */
+  /** A burst is over when the threshold has held for this many seconds in a row. */
   private static final int GAP_SECONDS = 5;
 
   /** A smaller excess of bad cases may be chance. */
@@ -28,7 +28,7 @@ final class Bursts {
   private double excessInBursts;
   private double largest;
 
-  /** The seconds since the limit last failed. */
+  /** The seconds since the threshold last failed. */
   private int held = GAP_SECONDS;
 
   private Burst current = new Burst(0, 0, 0);
@@ -41,7 +41,7 @@ final class Bursts {
 
   /**
    * Adds a second. Call it in ascending order, and only for seconds with data, since silence does
-   * not show that a limit held.
+   * not show that a threshold held.
    *
    * @param value by how much its bad cases exceeded the limit's allowance
    */

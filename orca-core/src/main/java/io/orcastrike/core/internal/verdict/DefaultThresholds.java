@@ -33,8 +33,8 @@ import java.util.stream.Stream;
 
 /**
  * The thresholds on the load that apply without being in the plan; docs/reference/verdict.md has
- * them as a table. Each default has a constant limit. Only a limit on the same figure replaces one,
- * for the requests that it covers: see {@link Replacements} and {@link TimeLimits}.
+ * them as a table. Each default has a constant limit. Only a threshold on the same figure replaces
+ * one, for the requests that it covers: see {@link Replacements} and {@link TimeLimits}.
  *
  * <p>Used by one thread at a time.
  */
@@ -55,7 +55,7 @@ final class DefaultThresholds {
   private final Plan plan;
   private final ThresholdEvaluators evaluators;
 
-  /** The whole run, and the times of the plan's errorRate limits. The run shows which apply. */
+  /** The whole run, and the times of the plan's errorRate thresholds. The run shows which apply. */
   private final List<JudgedTime> times;
 
   private final List<Rule> rules = new ArrayList<>();
@@ -269,7 +269,9 @@ final class DefaultThresholds {
     return Optional.of(new Breach(rule.threshold, narrowed, isWarning));
   }
 
-  /** Tells whether a scenario that slowed down has also broken a limit of the plan on its time. */
+  /**
+   * Tells whether a scenario that slowed down has also broken a threshold of the plan on its time.
+   */
   private static boolean wasTooSlowAnyway(ThresholdResult result, ThresholdResult other) {
     return result.kind() == Kind.SLOWDOWN
         && other.state() == State.FAILED
@@ -350,7 +352,7 @@ final class DefaultThresholds {
 
   /**
    * Tells whether the defaults that can fail the run held in the {@link LastSeconds}. A slowdown
-   * cannot be judged on them, so the plan's limits on time stand in for it.
+   * cannot be judged on them, so the plan's thresholds on time stand in for it.
    */
   boolean heldAtEnd(Measurements run) {
     boolean limitsTime = limits(metric -> ON_TIME.contains(metric.kind()));

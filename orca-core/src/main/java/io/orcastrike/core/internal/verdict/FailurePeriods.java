@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 /**
  * Places the failures of thresholds in the load of a run.
  *
- * @param endedWell whether, in the {@link LastSeconds}, requests succeeded and every limit held
+ * @param endedWell whether, in the {@link LastSeconds}, requests succeeded and every threshold held
  * @param stalls those of the service
  */
 record FailurePeriods(LoadPeriods load, boolean endedWell, List<Fault.Stall> stalls) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds request names that once succeeded, and then only failed until the load ended. While other
- * requests succeed there is no stall, and in a long run the few failures can meet any limit on
+ * requests succeed there is no stall, and in a long run the few failures can meet any threshold on
  * errors.
  *
  * <p>Used by one thread at a time.

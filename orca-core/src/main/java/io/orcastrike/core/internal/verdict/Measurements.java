@@ -80,8 +80,8 @@ public record Measurements(
   }
 
   /**
-   * Returns the plan's limits of one kind that judge a scenario while it has load, or whose time is
-   * yet to come.
+   * Returns the plan's thresholds of one kind that judge a scenario while it has load, or whose
+   * time is yet to come.
    */
   Stream<Threshold> limits(Threshold.Kind kind, String scenario) {
     List<Schedule> workloads =

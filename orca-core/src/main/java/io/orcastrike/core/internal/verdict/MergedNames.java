@@ -20,7 +20,7 @@ record MergedNames(Measurements run) {
   }
 
   /**
-   * Tells whether a merged name could have failed a limit on the time or the errors of each
+   * Tells whether a merged name could have failed a threshold on the time or the errors of each
    * request. A name may have had only one request, so the worst request decides.
    */
   boolean couldFail(Threshold threshold, Optional<String> scenario) {
@@ -34,7 +34,7 @@ record MergedNames(Measurements run) {
   }
 
   /**
-   * Tells whether a limit on each request cannot be judged at all once a request is merged. No
+   * Tells whether a threshold on each request cannot be judged at all once a request is merged. No
    * name's count is known then, since a drone may have merged a name that another has kept.
    */
   static boolean spoil(Threshold threshold) {

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * each without its slowest calls.
  */
 record PoolWaits(Measurements run) {
-  /** The share of slow calls that is allowed under a limit that is not on a percentile. */
+  /** The share of slow calls that is allowed under a threshold that is not on a percentile. */
   private static final double USUAL_ALLOWANCE = 0.05;
 
   /** The least time of a call that spans a stall, whose start is rounded to a second. */

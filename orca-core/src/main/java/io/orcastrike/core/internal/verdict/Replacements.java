@@ -20,14 +20,15 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Decides what the plan's limits leave of a default on a share of errors, checks or connections.
- * That depends on the run, which shows the requests inside a group, and when a scenario had load.
+ * Decides what the plan's thresholds leave of a default on a share of errors, checks or
+ * connections. That depends on the run, which shows the requests inside a group, and when a
+ * scenario had load.
  */
 record Replacements(Measurements run, Threshold ofDefault) {
   /** What follows if a default is exceeded. */
   enum Effect {
     DECIDES,
-    /** The plan has replaced it, but by a limit that does not speak of what went wrong. */
+    /** The plan has replaced it, but by a threshold that does not speak of what went wrong. */
     WARNS,
     NONE
   }
@@ -123,7 +124,7 @@ record Replacements(Measurements run, Threshold ofDefault) {
         : times.stream().anyMatch(each -> each.contains(JudgedTime.of(ofDefault)));
   }
 
-  /** A limit on the share of a step's errors does not see the time that a few timeouts take. */
+  /** A threshold on the share of a step's errors does not see the time that a few timeouts take. */
   private boolean isTimeOfFailures() {
     return isJudged(failingScenarios())
         || failingScenarios()

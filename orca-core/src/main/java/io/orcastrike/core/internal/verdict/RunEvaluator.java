@@ -105,7 +105,9 @@ public final class RunEvaluator {
     return new Evaluation(rules.verdict(), rules.validity(faults), faults, judged.results());
   }
 
-  /** A stall is expected in a time that the limits on errors leave out, and none on time judges. */
+  /**
+   * A stall is expected in a time that the thresholds on errors leave out, and none on time judges.
+   */
   private static boolean isJudged(Fault.Stall stall, Measurements run) {
     String scenario = stall.place().scenario();
     return Stream.concat(

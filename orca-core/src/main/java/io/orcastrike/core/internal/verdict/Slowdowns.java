@@ -64,7 +64,7 @@ final class Slowdowns {
     return evaluator(threshold, origin, any -> true);
   }
 
-  /** Returns an evaluator that looks only at some steps, chosen by the limits on their time. */
+  /** Returns an evaluator that looks only at some steps, chosen by the thresholds on their time. */
   ThresholdEvaluator evaluator(Threshold threshold, Origin origin, Predicate<TimeLimits> steps) {
     return (run, missing, periods) ->
         all(Inspection.selector(threshold.metric()))

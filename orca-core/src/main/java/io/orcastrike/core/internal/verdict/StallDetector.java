@@ -122,7 +122,7 @@ final class StallDetector {
 
   /**
    * Returns the workloads whose users stalled and never succeeded again. Their few timeouts can
-   * meet any limit on errors, and no limit on time sees them.
+   * meet any threshold on errors, and no threshold on time sees them.
    */
   List<Fault.Hang> hangs(Measurements run) {
     List<Fault.Hang> hangs = new ArrayList<>();

@@ -28,8 +28,8 @@ interface ThresholdEvaluator {
   ThresholdResult result(Measurements run, long missing, FailurePeriods periods);
 
   /**
-   * Tells whether the limit held in the {@link LastSeconds}, as one without data does. A limit that
-   * cannot be judged on so short a time must have held in the whole run.
+   * Tells whether the threshold held in the {@link LastSeconds}, as one without data does. A
+   * threshold that cannot be judged on so short a time must have held in the whole run.
    */
   default boolean heldAtEnd(Measurements run) {
     State state = result(run, 0, FailurePeriods.withoutRecovery(run.periods())).state();

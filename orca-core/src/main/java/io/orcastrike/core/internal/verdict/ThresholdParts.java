@@ -38,11 +38,12 @@ public final class ThresholdParts {
   private final Set<Selector> parts = new HashSet<>();
 
   /**
-   * The scenarios that have a limit on each request, so that their names are parts of their own.
+   * The scenarios that have a threshold on each request, so that their names are parts of their
+   * own.
    */
   private final Set<String> scenarios = new HashSet<>();
 
-  /** The expressions of the limits that exempt steps, and so never stand for all requests. */
+  /** The expressions of the thresholds that exempt steps, and so never stand for all requests. */
   private final Set<String> exempting = new HashSet<>();
 
   /** Takes a plan's thresholds. */
@@ -97,7 +98,8 @@ public final class ThresholdParts {
   }
 
   /**
-   * Returns the parts that failed with their limits, as {@link Analysis.Run#failed} defines them.
+   * Returns the parts that failed with their thresholds, as {@link Analysis.Run#failed} defines
+   * them.
    */
   public Map<Selector, Double> failed(List<ThresholdResult> results) {
     Map<Selector, Double> limits = new LinkedHashMap<>();
@@ -135,7 +137,7 @@ public final class ThresholdParts {
         .toList();
   }
 
-  /** A limit on whole iterations does not say how long a request may take. */
+  /** A threshold on whole iterations does not say how long a request may take. */
   private static double limit(ThresholdResult result) {
     return result.ofIterations()
         ? Double.POSITIVE_INFINITY

@@ -30,7 +30,7 @@ public final class AnswerWording {
   private final Breaches breaches;
   private final Trust trust;
 
-  /** The reasons for the verdict that are neither limits nor doubts. */
+  /** The reasons for the verdict that are neither thresholds nor doubts. */
   private final List<ReportedFault> reasons;
 
   private final List<ReportedFault> warnings;
@@ -122,7 +122,7 @@ public final class AnswerWording {
     };
   }
 
-  /** Says how a run failed without breaking a limit. */
+  /** Says how a run failed without breaking a threshold. */
   private String withoutBreach() {
     return report.faults(Fault.WorkloadAbandoned.class).isEmpty()
         ? "nothing was measured"
@@ -155,7 +155,7 @@ public final class AnswerWording {
     return clauses.stream().findFirst().filter(text -> text.length() <= MAX_CLAUSE);
   }
 
-  /** Leaves out what the cause and the trust say, and what only repeats a broken limit. */
+  /** Leaves out what the cause and the trust say, and what only repeats a broken threshold. */
   private boolean isWarning(ReportedFault warning) {
     Fault fault = warning.faults().getFirst();
     boolean bearsOnVerdict =

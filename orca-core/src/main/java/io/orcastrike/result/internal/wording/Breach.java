@@ -13,9 +13,9 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
-/** A limit that is a reason why a run did not pass. */
+/** A threshold that is a reason why a run did not pass. */
 public record Breach(RunReport report, ThresholdResult result) {
-  /** What a limit is about. */
+  /** What a threshold is about. */
   public enum Topic {
     ERRORS,
     SPEED,
@@ -33,7 +33,7 @@ public record Breach(RunReport report, ThresholdResult result) {
     }
   }
 
-  /** Failed limits first, and among them the one that is furthest beyond its bound. */
+  /** Failed thresholds first, and among them the one that is furthest beyond its limit. */
   public static final Comparator<ThresholdResult> WORST_FIRST =
       Comparator.comparing((ThresholdResult each) -> each.state() == State.PASSED)
           .thenComparing(ThresholdResult::state)
@@ -115,7 +115,7 @@ public record Breach(RunReport report, ThresholdResult result) {
         + (explanation.isEmpty() ? "" : ": " + explanation);
   }
 
-  /** Keeps the figure of a limit that could not be judged from reading as a failure. */
+  /** Keeps the figure of a threshold that could not be judged from reading as a failure. */
   private String doubt() {
     return switch (result.state()) {
       case UNDECIDED -> "undecided: ";
@@ -198,7 +198,7 @@ public record Breach(RunReport report, ThresholdResult result) {
     return requestsOf(result);
   }
 
-  /** Returns the names of the requests that broke a limit; none unless it failed. */
+  /** Returns the names of the requests that broke a threshold; none unless it failed. */
   public static Stream<String> requestsOf(ThresholdResult result) {
     if (result.state() != State.FAILED) {
       return Stream.empty();
@@ -229,7 +229,7 @@ public record Breach(RunReport report, ThresholdResult result) {
     return period().filter(it -> !it.isWholeRun()).isPresent();
   }
 
-  /** Returns the result that decided it: for a limit on each request, that of the worst. */
+  /** Returns the result that decided it: for a threshold on each request, that of the worst. */
   public ThresholdResult worst() {
     return ThresholdResults.worst(result);
   }

@@ -53,7 +53,7 @@ public final class Breaches {
   }
 
   /**
-   * Returns the worst default that failed, unless a limit of the plan failed too: allowing more
+   * Returns the worst default that failed, unless a threshold of the plan failed too: allowing more
    * would then not change the verdict.
    */
   Optional<Breach> failedDefault() {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Says why the limits of a run failed. */
+/** Says why the thresholds of a run failed. */
 public final class CauseWording {
   private static final int MAX_QUOTE = 400;
 

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The first line of a run that broke a limit: the situation, the worst breach, and the worst of
+ * The first line of a run that broke a threshold: the situation, the worst breach, and the worst of
  * another topic.
  */
 record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {

@@ -219,7 +219,7 @@ public record FaultWording(int drones) {
           say("%s recorded no step", scenario(it.scenario()))
               .advising("send a request, or wrap the work in step(...)");
       case Fault.UnknownExemption it ->
-          say("a limit exempts %s, but found no step with that name", quote(it.step()))
+          say("a threshold exempts %s, but found no step with that name", quote(it.step()))
               .advising("correct the name in except(...), or remove it");
       case Fault.CallsNotRecorded it ->
           say(

@@ -26,7 +26,7 @@ public final class MetricWords {
     return of(threshold.metric(), of) + period(threshold);
   }
 
-  /** Returns the words for a limit on failed requests that has counted only other failures. */
+  /** Returns the words for a threshold on failed requests that has counted only other failures. */
   public static String betweenRequests(Threshold threshold, Selector of) {
     return "failures between requests"
         + of.scenario().map(name -> " of " + quote(name)).orElse("")

@@ -108,7 +108,7 @@ public final class NextStepChooser {
     return Stream.of(
             row(
                 !worst.hasFailed(),
-                say("make sure that the test or a probe records what this limit names")),
+                say("make sure that the test or a probe records what this threshold names")),
             row(
                 failures.wasUnreachable(),
                 say("check the address in the test, and that the service is running")),
@@ -155,7 +155,7 @@ public final class NextStepChooser {
     return join(offerProbes(), beganSuddenly ? log : steps.searchLower());
   }
 
-  /** An author whose own limits held may not know of the default that failed. */
+  /** An author whose own thresholds held may not know of the default that failed. */
   private List<Line> howToAllow() {
     return symptoms.breaches().failedDefault().stream()
         .filter(any -> symptoms.hasOwnLimits() && report.measured().succeeded() > 0)
@@ -227,7 +227,7 @@ public final class NextStepChooser {
     return worst
         .period()
         .filter(it -> symptoms.isSlow() && it.from().isEmpty() && it.bursts().isEmpty())
-        // The period of a limit with windows is only the first in which it failed.
+        // The period of a threshold with windows is only the first in which it failed.
         .filter(it -> it.recovered() || worst.worst().windowEnd().isEmpty())
         .flatMap(Period::until)
         .filter(end -> end.compareTo(Period.loadStart(report).plus(longest)) <= 0);

@@ -22,7 +22,7 @@ public record NextSteps(RunInfo info) {
 
   static final List<Line> ADD_LIMITS =
       List.of(
-          Line.text("Add a limit of your own to the plan, such as:"),
+          Line.text("Add a threshold of your own to the plan, such as:"),
           Line.quote(".threshold(p95().eachRequest().below(ofMillis(500)))"));
 
   /** The advice for the statuses 401 and 403. */

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * When a limit failed, as the first line and the table of limits both say it.
+ * When a threshold failed, as the first line and the table of thresholds both say it.
  *
  * @param from empty if it failed from the start of the measured load
  * @param until empty if it failed to the end
@@ -39,7 +39,7 @@ public record Period(
   /** Periods have whole seconds, and few requests end in the first and last ones. */
   private static final Duration SLACK = Duration.ofSeconds(3);
 
-  /** Returns the period of a limit that failed, if it has one that began under load. */
+  /** Returns the period of a threshold that failed, if it has one that began under load. */
   public static Optional<Period> of(RunReport report, ThresholdResult result) {
     if (result.state() != State.FAILED) {
       return Optional.empty();

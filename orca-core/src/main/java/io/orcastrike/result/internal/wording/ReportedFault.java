@@ -9,16 +9,16 @@ import java.util.Optional;
 /**
  * A fault of a run that gets a sentence of its own. It is worded only on demand.
  *
- * @param faults what the sentence tells: the causes of a limit, or else the fault itself
+ * @param faults what the sentence tells: the causes of a threshold, or else the fault itself
  */
 public record ReportedFault(RunReport report, Fault fault, List<Fault> faults) {
   /** The part of an answer that a fault belongs in. */
   public enum Part {
-    /** The headline and the table of limits. */
+    /** The headline and the table of thresholds. */
     LIMIT,
     /** The description of the load. */
     TESTED,
-    /** A reason for the verdict that is neither a limit nor a doubt. */
+    /** A reason for the verdict that is neither a threshold nor a doubt. */
     WHY,
     CAUSE,
     /** A doubt about the measurement. */

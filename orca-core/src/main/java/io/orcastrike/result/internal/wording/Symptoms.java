@@ -62,7 +62,7 @@ public record Symptoms(
             .anyMatch(it -> it instanceof Fault.UsersLeft || it instanceof Fault.WorkloadAbandoned);
   }
 
-  /** Tells whether users abandoned a workload, although no limit failed. */
+  /** Tells whether users abandoned a workload, although no threshold failed. */
   boolean wasOnlyAbandoned() {
     return breaches.failed().isEmpty() && !report.faults(Fault.WorkloadAbandoned.class).isEmpty();
   }
@@ -76,9 +76,9 @@ public record Symptoms(
   }
 
   /**
-   * A limit on time counts even if it was too close to call, unless another limit failed. Timeouts
-   * are slow responses, unless a message may have been lost. So are late errors if a finding may
-   * explain them, and a low throughput unless errors or the plan explain it.
+   * A threshold on time counts even if it was too close to call, unless another threshold failed.
+   * Timeouts are slow responses, unless a message may have been lost. So are late errors if a
+   * finding may explain them, and a low throughput unless errors or the plan explain it.
    */
   public boolean isSlow() {
     boolean isUndecided = breaches.failed().isEmpty() && breaches.anyUndecided(Topic.SPEED);
@@ -128,7 +128,7 @@ public record Symptoms(
         .flatMap(Breach::requests);
   }
 
-  /** Returns the most frequent kinds of errors in the requests that broke a limit on errors. */
+  /** Returns the most frequent kinds of errors in the requests that broke a threshold on errors. */
   List<ErrorGroup> errors() {
     Set<Fault.Place> places =
         breaches.failed().stream()

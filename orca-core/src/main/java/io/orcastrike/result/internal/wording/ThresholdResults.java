@@ -10,23 +10,25 @@ import io.orcastrike.result.Verdict;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Questions about the result of a limit. */
+/** Questions about the result of a threshold. */
 public final class ThresholdResults {
   private ThresholdResults() {}
 
-  /** Returns the result that decided a limit: for one on each request, that of the worst. */
+  /** Returns the result that decided a threshold: for one on each request, that of the worst. */
   public static ThresholdResult worst(ThresholdResult result) {
     return byRequest(result).findFirst().orElseThrow();
   }
 
-  /** Returns the results of a limit on each request, the worst first, or else its only result. */
+  /**
+   * Returns the results of a threshold on each request, the worst first, or else its only result.
+   */
   public static Stream<ThresholdResult> byRequest(ThresholdResult result) {
     return result.requests().isEmpty() ? Stream.of(result) : result.requests().stream();
   }
 
   /**
-   * Returns the limits that are reasons why a run did not pass. In an invalid run, a limit on
-   * errors is none if most of them were timeouts, which Orca's own delay can cause.
+   * Returns the thresholds that are reasons why a run did not pass. In an invalid run, a threshold
+   * on errors is none if most of them were timeouts, which Orca's own delay can cause.
    */
   public static Stream<ThresholdResult> breaches(RunReport run) {
     return run.faults(Fault.ThresholdNotPassed.class).stream()
@@ -34,7 +36,7 @@ public final class ThresholdResults {
         .filter(each -> run.verdict() != Verdict.INVALID || !isOfTimeouts(each, run.measured()));
   }
 
-  /** Tells whether a limit is among the {@link #breaches} of a run. */
+  /** Tells whether a threshold is among the {@link #breaches} of a run. */
   public static boolean isBreach(RunReport run, ThresholdResult result) {
     return breaches(run).anyMatch(each -> each.expression().equals(result.expression()));
   }
@@ -50,7 +52,7 @@ public final class ThresholdResults {
     return result.kind() == Threshold.Kind.ERROR_RATE && 2 * judged.timeouts() > judged.failed();
   }
 
-  /** Returns the earlier result of a limit that passed then, and fails now. */
+  /** Returns the earlier result of a threshold that passed then, and fails now. */
   public static Optional<ThresholdResult> formerPass(RunReport before, ThresholdResult now) {
     if (now.state() != State.FAILED && now.state() != State.NO_DATA) {
       return Optional.empty();
@@ -60,14 +62,14 @@ public final class ThresholdResults {
         .findFirst();
   }
 
-  /** Returns the figures of a run that a limit applies to. */
+  /** Returns the figures of a run that a threshold applies to. */
   public static Stats select(ThresholdResult result, Stats run) {
     return result.ofIterations()
         ? result.scenario().map(run::scenario).orElse(run).iterations()
         : requests(result, run);
   }
 
-  /** Returns the requests that a limit applies to, or that its iterations made. */
+  /** Returns the requests that a threshold applies to, or that its iterations made. */
   static Stats requests(ThresholdResult result, Stats run) {
     Stats within = result.scenario().map(run::scenario).orElse(run);
     return result.step().map(within::step).orElse(within);

@@ -34,7 +34,8 @@ public record Trust(RunReport report) {
   }
 
   /**
-   * Tells whether a limit that held proves anything, which it does not without the planned load.
+   * Tells whether a threshold that held proves anything, which it does not without the planned
+   * load.
    */
   public boolean hasLoad() {
     return isUsable() && report.faults(Fault.LoadNotGenerated.class).isEmpty();
@@ -85,7 +86,7 @@ public record Trust(RunReport report) {
     return text.isEmpty() ? "" : label + ": " + text;
   }
 
-  /** Says what the figure of a limit might be without Orca's delays; may be empty. */
+  /** Says what the figure of a threshold might be without Orca's delays; may be empty. */
   private String bestCase() {
     return report.thresholds().stream()
         .filter(each -> !new ThresholdLabels(each).bestCase().isEmpty())
@@ -177,7 +178,7 @@ public record Trust(RunReport report) {
     }
     return report.thresholds().stream().allMatch(it -> it.state() == ThresholdResult.State.PASSED)
         ? "Orca's machine was too busy"
-        : "Orca's own delays may be why a limit failed";
+        : "Orca's own delays may be why a threshold failed";
   }
 
   private double sent() {

@@ -104,7 +104,7 @@ class RunProbesTest {
     RunReport report = run(silent, perIteration(Cost.SQL_STATEMENTS).atMost(5));
 
     assertThat(report.loadAnswer().next().getFirst().text())
-        .startsWith("Make sure that the test or a probe records what this limit names");
+        .startsWith("Make sure that the test or a probe records what this threshold names");
   }
 
   @Test

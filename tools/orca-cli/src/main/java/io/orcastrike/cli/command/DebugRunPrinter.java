@@ -7,7 +7,7 @@ import io.orcastrike.core.DebugRun;
 import io.orcastrike.core.DebugRun.ScenarioResult;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.internal.verdict.MistakeFinder;
-import io.orcastrike.report.internal.answer.LimitFigures;
+import io.orcastrike.report.internal.answer.ThresholdFigures;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.text.AnswerText;
 import io.orcastrike.report.internal.text.ErrorText;
@@ -135,7 +135,7 @@ final class DebugRunPrinter {
   private void print(ThresholdResult result) {
     // One iteration of each scenario need not make a write.
     StatusStyle status =
-        result.state() == State.NO_DATA ? StatusStyle.DOUBTFUL : LimitFigures.status(result);
+        result.state() == State.NO_DATA ? StatusStyle.DOUBTFUL : ThresholdFigures.status(result);
     String text =
         result.expression()
             + (result.state() == State.NO_DATA ? ": no data" : "")

@@ -1,7 +1,7 @@
 package io.orcastrike.cli.terminal;
 
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.report.internal.answer.LimitFigures;
+import io.orcastrike.report.internal.answer.ThresholdFigures;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.StepRow;
 import io.orcastrike.report.internal.text.AnswerText;
@@ -250,7 +250,7 @@ public final class LiveBlock {
   /** If the line is too short, it loses the period first, and then the end of the name. */
   private String limit(TerminalLine line, ThresholdResult limit, int others) {
     ThresholdLabels words = new ThresholdLabels(limit);
-    StatusStyle status = LimitFigures.status(limit);
+    StatusStyle status = ThresholdFigures.status(limit);
     // The lines above show the last seconds.
     boolean isOverall = limit.observed().isPresent() && words.span().isEmpty();
     String figures =

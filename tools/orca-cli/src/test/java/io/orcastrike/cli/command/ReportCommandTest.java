@@ -50,8 +50,8 @@ class ReportCommandTest {
 
     assertThat(verbose.run("report", "orca-out/run", "-v")).isZero();
 
-    assertThat(verbose.out()).contains("all limits").endsWith(console.out());
-    assertThat(console.out()).doesNotContain("all limits");
+    assertThat(verbose.out()).contains("all thresholds").endsWith(console.out());
+    assertThat(console.out()).doesNotContain("all thresholds");
   }
 
   @Test

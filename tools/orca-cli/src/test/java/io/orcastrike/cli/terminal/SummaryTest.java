@@ -61,10 +61,12 @@ class SummaryTest {
   void putsTheTablesBeforeTheAnswer() {
     TextSummary summary = TextSummary.of(Examples.report());
 
-    assertThat(summary.brief()).startsWith("FAILED  shop").doesNotContain("all limits", "validity");
+    assertThat(summary.brief())
+        .startsWith("FAILED  shop")
+        .doesNotContain("all thresholds", "validity");
     assertThat(summary.text())
         .containsOnlyOnce("FAILED  shop")
-        .containsSubsequence("validity", "errors", "all limits")
+        .containsSubsequence("validity", "errors", "all thresholds")
         .endsWith(summary.brief());
   }
 
@@ -106,7 +108,7 @@ class SummaryTest {
             .build();
     assertThat(text(report, UNICODE))
         .containsSubsequence(
-            "all limits", "✗  failed requests of scenario \"browse\"", "✓  p99 of all requests")
+            "all thresholds", "✗  failed requests of scenario \"browse\"", "✓  p99 of all requests")
         .doesNotContain("of scenario \"pay\"", "slowdown");
   }
 

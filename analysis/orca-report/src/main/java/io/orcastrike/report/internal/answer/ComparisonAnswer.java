@@ -78,7 +78,7 @@ public final class ComparisonAnswer {
     }
     List<String> reasons = new ArrayList<>(run.allReasons());
     if (headline.isAboutALimit()) {
-      reasons.add("a limit that now fails counts as worse, however small the change");
+      reasons.add("a threshold that now fails counts as worse, however small the change");
     }
     return reasons;
   }
@@ -98,7 +98,7 @@ public final class ComparisonAnswer {
         : figures.deciding().stream().findFirst();
   }
 
-  /** Tells whether it takes the allowance to explain the outcome, because no limit does. */
+  /** Tells whether it takes the allowance to explain the outcome, because no threshold does. */
   public boolean isDecidedByAllowance() {
     return after.verdict() != Verdict.FAILED
         && deciding().filter(it -> it.outcome() == Outcome.WORSE && it.allowed() >= 0).isPresent();

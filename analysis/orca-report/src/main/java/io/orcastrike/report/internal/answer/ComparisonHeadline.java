@@ -42,7 +42,7 @@ record ComparisonHeadline(
         : AnswerWording.unjudgedFailures(after);
   }
 
-  /** Tells whether the later run is worse only because a limit now fails. */
+  /** Tells whether the later run is worse only because a threshold now fails. */
   boolean isAboutALimit() {
     return comparison.outcome() == Outcome.WORSE
         && decidingClause().isEmpty()
@@ -76,7 +76,7 @@ record ComparisonHeadline(
         .map(ComparedFigure::clause);
   }
 
-  /** A limit can fail by a change that is too small to count by itself. */
+  /** A threshold can fail by a change that is too small to count by itself. */
   private Optional<String> brokenLimit() {
     return after.thresholds().stream()
         .sorted(Breach.WORST_FIRST)

@@ -26,13 +26,13 @@ final class RequestFigures {
 
   private final RunReport report;
 
-  /** The requests that broke a limit, the worst first. */
+  /** The requests that broke a threshold, the worst first. */
   private final List<String> blamed;
 
   /** The requests whose figure is beyond its limit, even if that decided nothing. */
   private final List<String> beyondLimit;
 
-  /** The limit on a percentile that is closest to failing, or furthest beyond. */
+  /** The threshold on a percentile that is closest to failing, or furthest beyond. */
   private final Optional<ChartedLimit> tightest;
 
   private record Row(String name, Stats stats) {}
@@ -79,7 +79,7 @@ final class RequestFigures {
       return Optional.empty();
     }
     String note =
-        "a limit on times covers these only if it names the step"
+        "a threshold on times covers these only if it names the step"
             + (all.stream().anyMatch(row -> row.stats.failed() > 0)
                 ? "; the times leave out failures"
                 : "")
@@ -160,7 +160,7 @@ final class RequestFigures {
         millis -> Formats.threeDigits(millis) + (Double.isNaN(millis) ? "" : " ms"));
   }
 
-  /** Gives the total, to which a limit on all failed requests refers. */
+  /** Gives the total, to which a threshold on all failed requests refers. */
   private String note(List<Row> rows) {
     Stats all = report.measured();
     long count = rows.stream().mapToLong(row -> row.stats.count()).sum();

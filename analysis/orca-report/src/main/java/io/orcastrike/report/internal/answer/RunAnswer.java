@@ -82,7 +82,7 @@ public final class RunAnswer {
     steps.waits().ifPresent(figures::add);
     figures.add(FailureFigures.of(report));
     CounterFigures.of(report).ifPresent(figures::add);
-    figures.add(LimitFigures.of(report, symptoms.breaches()));
+    figures.add(ThresholdFigures.of(report, symptoms.breaches()));
     figures.addAll(ProbeFigures.of(symptoms));
     return List.copyOf(figures);
   }
@@ -139,7 +139,7 @@ public final class RunAnswer {
 
   private String whyEarly() {
     if (!report.faults(Fault.EndedByThreshold.class).isEmpty()) {
-      return ", because a limit failed";
+      return ", because a threshold failed";
     }
     return report.faults(Fault.EndedWithoutUsers.class).isEmpty()
         ? ""

@@ -29,7 +29,7 @@ public final class TrialFigures {
   private static final int MAX_ROWS = 10;
   private static final int MAX_OTHER_LIMITS = 3;
 
-  /** The limits that failed, and then those that came closest to failing. */
+  /** The thresholds that failed, and then those that came closest to failing. */
   private static final Comparator<ThresholdResult> TIGHTEST_FIRST =
       Breach.WORST_FIRST.thenComparingDouble(each -> each.margin().orElse(1));
 
@@ -79,17 +79,19 @@ public final class TrialFigures {
             trial.outcome() == Outcome.PASSED || why.isEmpty() ? "" : ": " + why);
   }
 
-  /** Says why a trial did not pass, apart from its limits; may be empty. */
+  /** Says why a trial did not pass, apart from its thresholds; may be empty. */
   static String otherReasons(Trial trial) {
     return String.join("; ", trial.reasons());
   }
 
-  /** Returns the limit on a figure that failed at the lowest load, or else came closest to it. */
+  /**
+   * Returns the threshold on a figure that failed at the lowest load, or else came closest to it.
+   */
   public Optional<ThresholdResult> deciding() {
     return deciding.filter(limit -> limit.kind() != Threshold.Kind.FINAL_CHECK);
   }
 
-  /** Returns the result of the deciding limit in a trial that could be judged. */
+  /** Returns the result of the deciding threshold in a trial that could be judged. */
   public Optional<ThresholdResult> decidingIn(Trial trial) {
     if (trial.outcome() == Outcome.INVALID) {
       return Optional.empty();
@@ -129,7 +131,7 @@ public final class TrialFigures {
             .column(
                 "measured",
                 Column.Kind.NUMBER,
-                row -> figure(row.limit.map(LimitFigures::measured).orElse("")))
+                row -> figure(row.limit.map(ThresholdFigures::measured).orElse("")))
             .column(
                 "limit", Column.Kind.NUMBER, row -> figure(row.words(ThresholdLabels::limitCell)));
     return new Figures<>(
@@ -153,7 +155,7 @@ public final class TrialFigures {
         .orElse(new Row(alike.getLast(), alike.size(), Optional.empty()));
   }
 
-  /** The rows show the same limit where they can, so that they can be compared. */
+  /** The rows show the same threshold where they can, so that they can be compared. */
   private Optional<ThresholdResult> judged(Trial trial) {
     return decidingIn(trial).filter(it -> explains(it, trial)).or(() -> tightest(trial));
   }
@@ -177,7 +179,7 @@ public final class TrialFigures {
     };
   }
 
-  /** Names the author's limits that no row has. */
+  /** Names the author's thresholds that no row has. */
   private static String note(List<Row> shown, int rows) {
     List<String> others =
         shown.stream()
@@ -193,7 +195,7 @@ public final class TrialFigures {
             .toList();
     StringJoiner note = new StringJoiner("; ");
     if (others.size() > MAX_OTHER_LIMITS) {
-      note.add("also judged by " + Formats.plural(others.size(), "other limit"));
+      note.add("also judged by " + Formats.plural(others.size(), "other threshold"));
     } else if (!others.isEmpty()) {
       note.add("also judged by " + String.join("; ", others));
     }

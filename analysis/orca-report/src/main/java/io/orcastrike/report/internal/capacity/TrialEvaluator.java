@@ -40,8 +40,9 @@ import java.util.stream.Stream;
 /**
  * Evaluates a run at a steady load as a trial.
  *
- * <p>A default threshold that is only a warning does not fail a trial. The author has set a limit
- * on that subject, and the slowdown from the ramp to a steady load says nothing against that load.
+ * <p>A default threshold that is only a warning does not fail a trial. The author has set a
+ * threshold on that subject, and the slowdown from the ramp to a steady load says nothing against
+ * that load.
  *
  * <p>Immutable.
  *

@@ -54,7 +54,7 @@ public record FigureOverTime(
     }
   }
 
-  /** Returns the figure that a limit judges, unless a result does not keep it over time. */
+  /** Returns the figure that a threshold judges, unless a result does not keep it over time. */
   public static Optional<FigureOverTime> of(RunReport report, ThresholdResult judged) {
     ThresholdResult limit = ThresholdResults.worst(judged);
     UnaryOperator<Stats> part = run -> ThresholdResults.select(limit, run);
@@ -75,8 +75,8 @@ public record FigureOverTime(
   }
 
   /**
-   * Returns a figure of all requests that shows what a limit of some kind is about, for a limit
-   * whose own figure cannot be drawn. No such figure shows a check or a custom metric.
+   * Returns a figure of all requests that shows what a threshold of some kind is about, for a
+   * threshold whose own figure cannot be drawn. No such figure shows a check or a custom metric.
    */
   public static Optional<FigureOverTime> related(RunReport report, Threshold.Kind kind) {
     FigureOverTime times = times(report, run -> run, new Statistic.Percentile(95));

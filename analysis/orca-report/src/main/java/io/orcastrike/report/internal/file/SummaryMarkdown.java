@@ -8,8 +8,8 @@ import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.answer.CapacityAnswer;
 import io.orcastrike.report.internal.answer.ComparisonAnswer;
 import io.orcastrike.report.internal.answer.ConclusionAnswer;
-import io.orcastrike.report.internal.answer.LimitFigures;
 import io.orcastrike.report.internal.answer.StyledAnswer;
+import io.orcastrike.report.internal.answer.ThresholdFigures;
 import io.orcastrike.report.internal.capacity.CapacitySearchResult;
 import io.orcastrike.report.internal.capacity.DecidingRuns;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
@@ -154,7 +154,7 @@ public final class SummaryMarkdown {
     StringBuilder details = new StringBuilder(tables.requests());
     addParagraph(details, StepTable.notes(report));
     details
-        .append(MarkdownTables.figures(new LimitFigures(report).all(MAX_FIGURES)))
+        .append(MarkdownTables.figures(new ThresholdFigures(report).all(MAX_FIGURES)))
         .append(tables.ledgers())
         .append(tables.errors())
         .append(tables.places())

@@ -2,7 +2,7 @@ package io.orcastrike.report.internal.html;
 
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.report.internal.answer.LimitFigures;
+import io.orcastrike.report.internal.answer.ThresholdFigures;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.RunTables;
@@ -138,10 +138,10 @@ final class LiveSections {
             .filter(each -> each.state() != State.NO_DATA)
             .filter(each -> each.origin() == Origin.PLAN || each.state() != State.PASSED)
             .toList();
-    AnswerSection.write(html, "verdict", LimitFigures.plain(limits, MAX_LIMITS));
+    AnswerSection.write(html, "verdict", ThresholdFigures.plain(limits, MAX_LIMITS));
     long waiting = thresholds(State.NO_DATA);
     if (waiting > 0) {
-      html.note("No data yet for " + Formats.plural(waiting, "limit"));
+      html.note("No data yet for " + Formats.plural(waiting, "threshold"));
     }
   }
 

@@ -84,7 +84,7 @@ final class OverviewSection {
     return FigureOverTime.of(report, limit).or(() -> FigureOverTime.related(report, limit.kind()));
   }
 
-  /** Only the author's limits count, since the answer shows no default that passed. */
+  /** Only the author's thresholds count, since the answer shows no default that passed. */
   private static Optional<FigureOverTime> closest(RunReport report) {
     return report.thresholds().stream()
         .filter(each -> each.origin() == ThresholdResult.Origin.PLAN && each.margin().isPresent())

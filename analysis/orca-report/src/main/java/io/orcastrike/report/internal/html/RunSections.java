@@ -49,7 +49,7 @@ final class RunSections {
     LedgersSection.write(body.shownIf(broke.test(Threshold.Kind.LEDGER)), report.ledgers());
     FindingsSection.write(body.shownIf(!breaches.isEmpty()), report);
     TargetSection.write(body.shownIf(!breaches.isEmpty()), report);
-    LimitsSection.write(folded, report);
+    ThresholdsSection.write(folded, report);
     TimeBreakdownSection.write(folded, TimeBreakdown.of(report.measured(), report.warmUp()));
     SlowestSection.write(folded, report);
     TracesSection.write(folded, report);

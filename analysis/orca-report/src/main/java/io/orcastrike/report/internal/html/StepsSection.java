@@ -20,7 +20,7 @@ final class StepsSection {
   /**
    * Writes the tables, with notes on their counts.
    *
-   * @param blamed the names of the requests that broke a limit
+   * @param blamed the names of the requests that broke a threshold
    */
   static void write(HtmlWriter html, List<StepRow> rows, Set<String> blamed, List<String> notes) {
     if (rows.isEmpty()) {

@@ -27,7 +27,7 @@ import java.util.Optional;
 record TrialChart(LoadScale scale, ThresholdResult limit, List<Point> points) {
   record Point(double load, double value, String figure, boolean passed) {}
 
-  /** Returns the chart, unless the deciding limit has no figure. */
+  /** Returns the chart, unless the deciding threshold has no figure. */
   static Optional<TrialChart> of(CapacitySearchResult search, DecidingRuns runs) {
     LoadScale scale = new LoadScale(search.planned());
     TrialFigures figures = new TrialFigures(search.capacity(), runs);
@@ -53,7 +53,7 @@ record TrialChart(LoadScale scale, ThresholdResult limit, List<Point> points) {
     return figures.deciding().map(limit -> new TrialChart(scale, limit, points));
   }
 
-  /** A limit on each request can have another worst request at each load. */
+  /** A threshold on each request can have another worst request at each load. */
   String title() {
     List<String> figures = points.stream().map(Point::figure).distinct().toList();
     return "%s%s, by %s"

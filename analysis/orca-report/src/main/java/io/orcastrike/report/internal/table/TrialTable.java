@@ -6,7 +6,9 @@ import io.orcastrike.report.internal.capacity.CapacitySearchResult;
 import io.orcastrike.report.internal.format.LoadScale;
 import java.util.List;
 
-/** What the trials of a search measured of all requests together, which no limit may be about. */
+/**
+ * What the trials of a search measured of all requests together, which no threshold may be about.
+ */
 public final class TrialTable {
   private TrialTable() {}
 

@@ -1,9 +1,9 @@
 package io.orcastrike.report.internal.text;
 
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.report.internal.answer.LimitFigures;
 import io.orcastrike.report.internal.answer.ProbeFigures;
 import io.orcastrike.report.internal.answer.StyledAnswer;
+import io.orcastrike.report.internal.answer.ThresholdFigures;
 import io.orcastrike.report.internal.table.CostTables;
 import io.orcastrike.report.internal.table.LocationTable;
 import io.orcastrike.report.internal.table.PlaceTable;
@@ -54,7 +54,7 @@ public record RunText(RunReport report, Deliveries deliveries) {
         "requests, with the times of those that succeeded",
         concat(tables.latency(), page.indented(StepTable.notes(report), TextStyle.DIM)));
     page.section("ledgers", tables.ledgers());
-    page.section("all limits", text.lines(new LimitFigures(report).all(MAX_THRESHOLDS)));
+    page.section("all thresholds", text.lines(new ThresholdFigures(report).all(MAX_THRESHOLDS)));
     page.section(
         LocationTable.TITLE,
         TextTable.wrapping(

@@ -371,7 +371,7 @@ class RunAnswerTest {
     assertThat(
             answer(failed("errorRate < 1%").faults(List.of(aborted)).validity(Validity.PARTIAL))
                 .tested())
-        .endsWith(LOAD, ENDED_EARLY + ", because a limit failed");
+        .endsWith(LOAD, ENDED_EARLY + ", because a threshold failed");
   }
 
   @Test

@@ -80,7 +80,7 @@ class FirstScreenInBrowserTest {
     assertThat(edge("#chart-latency canvas", "width"))
         .isCloseTo(edge("#chart-latency", "width"), within(1.0));
     assertThat(edge("#charts", "top")).isBetween(edge("nav", "bottom"), 200.0);
-    assertThat(browser.isShown("#limits")).isFalse();
+    assertThat(browser.isShown("#thresholds")).isFalse();
     assertThat(browser.complaints()).isEmpty();
   }
 
@@ -109,7 +109,7 @@ class FirstScreenInBrowserTest {
 
     browser.ask("Emulation.setEmulatedMedia", Map.of("media", "print"));
     try {
-      assertThat(browser.isShown("#limits table")).isTrue();
+      assertThat(browser.isShown("#thresholds table")).isTrue();
       assertThat(browser.isShown("#chart-latency svg.static")).isTrue();
     } finally {
       browser.ask("Emulation.setEmulatedMedia", Map.of("media", ""));

@@ -91,7 +91,7 @@ class LivePageInBrowserTest {
 
     assertThat(browser.isShown("#spent svg")).isTrue();
     assertThat(browser.driver().getCurrentUrl()).isEqualTo(page.address());
-    assertThat(browser.text("#verdict-limits .bad")).contains("p99", "1.87 s", "100 ms");
+    assertThat(browser.text("#verdict-thresholds .bad")).contains("p99", "1.87 s", "100 ms");
   }
 
   @Test

@@ -84,13 +84,13 @@ class ReportPageTest {
             .build());
 
     Element section =
-        first(body(RunReportData.toBuilder(REPORT).thresholds(limits).build()), "limits");
+        first(body(RunReportData.toBuilder(REPORT).thresholds(limits).build()), "thresholds");
 
     assertThat(section.getElementsByTagName("tr").item(1).getTextContent()).startsWith("✗p99");
     assertThat(section.getTextContent())
         .contains("✓failed requests1.1%5%", "no measurements for this threshold's metric");
     assertThat(section.getElementsByTagName("details").item(0).getTextContent())
-        .contains("1 default limit passed", "dropped arrivals", "2% by default");
+        .contains("1 default threshold passed", "dropped arrivals", "2% by default");
   }
 
   @Test
@@ -201,7 +201,7 @@ class ReportPageTest {
             .toList();
 
     assertThat(ids)
-        .containsSubsequence("top", "steps", "charts", "errors", "limits", "warnings", "again");
+        .containsSubsequence("top", "steps", "charts", "errors", "thresholds", "warnings", "again");
     assertThat(ids.subList(1, ids.size()))
         .allSatisfy(id -> assertThat(first(body, id).getTagName()).isEqualTo("section"));
   }
@@ -312,7 +312,7 @@ class ReportPageTest {
         .contains("NO QUORUM")
         .contains("0 of 3 drones joined")
         .contains("No load")
-        .doesNotContain("Limits", "Over time", "Requests", "Drones");
+        .doesNotContain("Thresholds", "Over time", "Requests", "Drones");
   }
 
   @Test

@@ -42,10 +42,10 @@ class WithoutScriptsInBrowserTest {
       browser.openAddress(
           "http://127.0.0.1:%s/report.html".formatted(server.getAddress().getPort()));
       long root = root();
-      assertThat(find(root, "details[open] > #limits")).isEmpty();
-      browser.driver().findElement(By.cssSelector("nav a[href='#limits']")).click();
+      assertThat(find(root, "details[open] > #thresholds")).isEmpty();
+      browser.driver().findElement(By.cssSelector("nav a[href='#thresholds']")).click();
       root = root();
-      assertThat(find(root, "details[open] > #limits")).hasSize(1);
+      assertThat(find(root, "details[open] > #thresholds")).hasSize(1);
       for (String chart :
           List.of(
               "requests", "errors", "latency", "users", "heat", "curve", "throughput", "load")) {

@@ -1,7 +1,7 @@
 package io.orcastrike.report.internal.html;
 
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.report.internal.answer.LimitFigures;
+import io.orcastrike.report.internal.answer.ThresholdFigures;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
@@ -10,18 +10,18 @@ import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.wording.ThresholdResults;
 import java.util.List;
 
-/** Every limit of a run, including the defaults that passed. */
-final class LimitsSection {
+/** Every threshold of a run, including the defaults that passed. */
+final class ThresholdsSection {
   private static final int MAX_ROWS = 200;
 
-  private LimitsSection() {}
+  private ThresholdsSection() {}
 
   static void write(HtmlWriter html, RunReport report) {
     if (report.thresholds().isEmpty()) {
       return;
     }
-    html.section("limits", "Limits");
-    AnswerSection.write(html, "all", new LimitFigures(report).all(MAX_ROWS));
+    html.section("thresholds", "Thresholds");
+    AnswerSection.write(html, "all", new ThresholdFigures(report).all(MAX_ROWS));
     TextList.write(
         html,
         report.thresholds().stream()
@@ -35,8 +35,8 @@ final class LimitsSection {
             .toList();
     if (!defaults.isEmpty()) {
       html.begin("details")
-          .element("summary", Formats.plural(defaults.size(), "default limit") + " passed");
-      AnswerSection.write(html, "default", LimitFigures.plain(defaults, MAX_ROWS));
+          .element("summary", Formats.plural(defaults.size(), "default threshold") + " passed");
+      AnswerSection.write(html, "default", ThresholdFigures.plain(defaults, MAX_ROWS));
       html.end();
     }
     html.end();

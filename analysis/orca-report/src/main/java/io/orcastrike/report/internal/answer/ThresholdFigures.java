@@ -22,23 +22,23 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The table of a run's limits: the author's, and any default that did not pass. */
-public record LimitFigures(RunReport report) {
+/** The table of a run's thresholds: the author's, and any default that did not pass. */
+public record ThresholdFigures(RunReport report) {
   private static final int MAX_ROWS = 8;
 
-  /** Returns each limit once, the worst first. */
+  /** Returns each threshold once, the worst first. */
   static Figures<?> of(RunReport report, Breaches breaches) {
-    LimitFigures limits = new LimitFigures(report);
+    ThresholdFigures figures = new ThresholdFigures(report);
     Stream<ThresholdResult> shown =
         report.thresholds().stream()
             .filter(each -> each.origin() == Origin.PLAN || ThresholdResults.isBreach(report, each))
             .filter(
                 each -> report.measured().count() > 0 || ThresholdResults.isBreach(report, each));
-    return figures(shown, MAX_ROWS, limits::mark, limits::when)
+    return figures(shown, MAX_ROWS, figures::mark, figures::when)
         .noting(breaches.worst().map(Breach::note).orElse(""));
   }
 
-  /** Returns the limits in detail: one on each request has a row for each. */
+  /** Returns the thresholds in detail: one on each request has a row for each. */
   public Figures<?> all(int max) {
     Stream<ThresholdResult> all =
         report.thresholds().stream()
@@ -47,41 +47,44 @@ public record LimitFigures(RunReport report) {
     return figures(all, max, each -> Optional.of(status(each)), this::when);
   }
 
-  /** Returns some limits as they are, even of a run that is still in progress. */
-  public static Figures<?> plain(List<ThresholdResult> limits, int max) {
-    return figures(limits.stream(), max, each -> Optional.of(status(each)), LimitFigures::soFar);
+  /** Returns some thresholds as they are, even of a run that is still in progress. */
+  public static Figures<?> plain(List<ThresholdResult> thresholds, int max) {
+    return figures(
+        thresholds.stream(), max, each -> Optional.of(status(each)), ThresholdFigures::soFar);
   }
 
-  private static String soFar(ThresholdResult limit) {
-    return limit.state() == State.UNDECIDED
-        ? new ThresholdLabels(limit).bestCase()
-        : limit.period().map(it -> Period.soFar(it).textWithLoad("now")).orElse("");
+  private static String soFar(ThresholdResult threshold) {
+    return threshold.state() == State.UNDECIDED
+        ? new ThresholdLabels(threshold).bestCase()
+        : threshold.period().map(it -> Period.soFar(it).textWithLoad("now")).orElse("");
   }
 
-  private String when(ThresholdResult limit) {
-    return Period.of(report, limit).map(Period::text).orElse("");
+  private String when(ThresholdResult threshold) {
+    return Period.of(report, threshold).map(Period::text).orElse("");
   }
 
-  /** Without the planned load, a limit that held gets no mark, and Orca may have broken others. */
-  private Optional<StatusStyle> mark(ThresholdResult limit) {
-    if (new Trust(report).hasLoad() || ThresholdResults.isBreach(report, limit)) {
-      return Optional.of(status(limit));
+  /**
+   * Without the planned load, a threshold that held gets no mark, and Orca may have broken others.
+   */
+  private Optional<StatusStyle> mark(ThresholdResult threshold) {
+    if (new Trust(report).hasLoad() || ThresholdResults.isBreach(report, threshold)) {
+      return Optional.of(status(threshold));
     }
-    return ThresholdResults.isBeyondBound(limit)
+    return ThresholdResults.isBeyondBound(threshold)
         ? Optional.of(StatusStyle.DOUBTFUL)
         : Optional.empty();
   }
 
   private static Figures<ThresholdResult> figures(
-      Stream<ThresholdResult> limits,
+      Stream<ThresholdResult> thresholds,
       int max,
       Function<ThresholdResult, Optional<StatusStyle>> mark,
       Function<ThresholdResult, String> when) {
-    List<ThresholdResult> all = limits.sorted(Breach.WORST_FIRST).toList();
+    List<ThresholdResult> all = thresholds.sorted(Breach.WORST_FIRST).toList();
     List<ThresholdResult> shown = all.stream().limit(max).toList();
     Table<ThresholdResult> table =
         Table.of(shown)
-            .name("limit on", each -> new ThresholdLabels(each).figure())
+            .name("threshold", each -> new ThresholdLabels(each).figure())
             .column("measured", Column.Kind.NUMBER, each -> new Cell.Figure(measured(each), 0))
             .column(
                 "limit",
@@ -91,22 +94,23 @@ public record LimitFigures(RunReport report) {
     if (shown.stream().anyMatch(each -> !when.apply(each).isEmpty())) {
       table.text("when", when);
     }
-    return new Figures<>("limits", table, mark, rest(all.subList(shown.size(), all.size())), false);
+    return new Figures<>(
+        "thresholds", table, mark, rest(all.subList(shown.size(), all.size())), false);
   }
 
-  public static StatusStyle status(ThresholdResult limit) {
-    return switch (limit.state()) {
+  public static StatusStyle status(ThresholdResult threshold) {
+    return switch (threshold.state()) {
       case PASSED -> StatusStyle.GOOD;
       case FAILED, NO_DATA -> StatusStyle.BAD;
       case UNDECIDED, INCONCLUSIVE -> StatusStyle.DOUBTFUL;
     };
   }
 
-  static String measured(ThresholdResult limit) {
-    if (limit.kind() == Threshold.Kind.FINAL_CHECK) {
-      return Formats.words(limit.state()).toLowerCase(Locale.ROOT);
+  static String measured(ThresholdResult threshold) {
+    if (threshold.kind() == Threshold.Kind.FINAL_CHECK) {
+      return Formats.words(threshold.state()).toLowerCase(Locale.ROOT);
     }
-    return limit.observedText();
+    return threshold.observedText();
   }
 
   private static String rest(List<ThresholdResult> others) {
@@ -114,6 +118,6 @@ public record LimitFigures(RunReport report) {
     return others.isEmpty()
         ? ""
         : "%s in the report, of which %s passed"
-            .formatted(Formats.plural(others.size(), "more limit"), Formats.count(passed));
+            .formatted(Formats.plural(others.size(), "more threshold"), Formats.count(passed));
   }
 }
