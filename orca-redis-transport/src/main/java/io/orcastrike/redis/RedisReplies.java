@@ -7,6 +7,7 @@ import io.lettuce.core.RedisException;
 import io.lettuce.core.api.StatefulConnection;
 import io.orcastrike.api.internal.Waits;
 import io.orcastrike.core.internal.net.ConnectionError;
+import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.spi.RefusedException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -46,7 +47,7 @@ record RedisReplies(String place) {
   <T> T await(CompletionStage<T> answer, Duration max) throws IOException {
     Future<T> reply = answer.toCompletableFuture();
     try {
-      Waits.inSlices(max, nanos -> awaitDone(reply, nanos));
+      Waits.inSlices(max, nanos -> TimeLimit.endOf(reply).await(Duration.ofNanos(nanos)));
       return reply.get(0, TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -74,15 +75,6 @@ record RedisReplies(String place) {
           throw e;
         }
       }
-    }
-  }
-
-  private static boolean awaitDone(Future<?> reply, long nanos) throws InterruptedException {
-    try {
-      reply.get(nanos, TimeUnit.NANOSECONDS);
-      return true;
-    } catch (ExecutionException | TimeoutException e) {
-      return reply.isDone();
     }
   }
 
