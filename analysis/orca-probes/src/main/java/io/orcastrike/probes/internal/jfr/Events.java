@@ -1,5 +1,7 @@
 package io.orcastrike.probes.internal.jfr;
 
+import static io.orcastrike.api.internal.Durations.seconds;
+
 import io.orcastrike.probes.internal.threads.RecordedStacks;
 import io.orcastrike.probes.internal.threads.Sampler;
 import io.orcastrike.result.Finding;
@@ -300,9 +302,5 @@ final class Events {
 
   private Instant time(RecordedEvent event) {
     return event.getEndTime().minus(Objects.requireNonNull(clockOffset));
-  }
-
-  private static double seconds(Duration time) {
-    return time.toNanos() / 1e9;
   }
 }
