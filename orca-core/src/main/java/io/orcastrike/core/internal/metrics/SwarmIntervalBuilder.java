@@ -20,8 +20,8 @@ public final class SwarmIntervalBuilder {
 
   /** Adds a second, in order. */
   public void add(Interval second) {
-    join(second);
-    if (isFull()) {
+    open = open == null ? second : open.join(second);
+    if (open.toSecond() % DroneIntervalMerger.SECONDS == 0) {
       close();
     }
   }
@@ -32,13 +32,5 @@ public final class SwarmIntervalBuilder {
       closed.accept(open);
       open = null;
     }
-  }
-
-  private void join(Interval second) {
-    open = open == null ? second : open.join(second);
-  }
-
-  private boolean isFull() {
-    return open != null && open.toSecond() % DroneIntervalMerger.SECONDS == 0;
   }
 }
