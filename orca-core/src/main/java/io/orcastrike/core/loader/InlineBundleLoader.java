@@ -119,7 +119,7 @@ public final class InlineBundleLoader implements TestLoader {
       }
       for (Path library : fetchLibraries(zip)) {
         classPath.add(library);
-        lock.add(BundleLock.Digests.lock(library));
+        lock.add(BundleLock.entryOf(library));
       }
     }
     return new UnpackedBundle(

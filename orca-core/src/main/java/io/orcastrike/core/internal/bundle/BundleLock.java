@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Verifies a test's files against a lock. */
+/** Makes the entries of a lock, and verifies a test's files against one. */
 public final class BundleLock {
   private static final int NAMED = 5;
 
@@ -73,38 +73,32 @@ public final class BundleLock {
     return TextClipper.clip(sha256, 13);
   }
 
-  /** Computes SHA-256 digests of files and folders. */
-  public static final class Digests {
-    private Digests() {}
+  /** Returns the entry of a file or folder in a lock: its name and SHA-256 digest. */
+  public static LockedFile entryOf(Path path) throws IOException {
+    return new LockedFile(
+        path.getFileName() + (Files.isDirectory(path) ? "/" : ""),
+        HexFormat.of().formatHex(Files.isDirectory(path) ? ofFolder(path) : Sha256.of(path)));
+  }
 
-    public static LockedFile lock(Path path) throws IOException {
-      return new LockedFile(
-          path.getFileName() + (Files.isDirectory(path) ? "/" : ""),
-          HexFormat.of().formatHex(Files.isDirectory(path) ? ofFolder(path) : Sha256.of(path)));
+  /** The digest of the lines {@code name, digest} of all files below, in the order of the names. */
+  private static byte[] ofFolder(Path folder) throws IOException {
+    MessageDigest digest = Sha256.digest();
+    for (String name : namesBelow(folder)) {
+      digest.update(name.getBytes(StandardCharsets.UTF_8));
+      digest.update((byte) 0);
+      digest.update(Sha256.of(folder.resolve(name)));
     }
+    return digest.digest();
+  }
 
-    /**
-     * The digest of the lines {@code name, digest} of all files below, in the order of the names.
-     */
-    private static byte[] ofFolder(Path folder) throws IOException {
-      MessageDigest digest = Sha256.digest();
-      for (String name : namesBelow(folder)) {
-        digest.update(name.getBytes(StandardCharsets.UTF_8));
-        digest.update((byte) 0);
-        digest.update(Sha256.of(folder.resolve(name)));
-      }
-      return digest.digest();
-    }
-
-    /** Sorts names, not paths, whose order differs between systems. */
-    private static List<String> namesBelow(Path folder) throws IOException {
-      try (Stream<Path> files = Files.walk(folder)) {
-        return files
-            .filter(Files::isRegularFile)
-            .map(file -> Platform.portable(folder.relativize(file).toString()))
-            .sorted()
-            .toList();
-      }
+  /** Sorts names, not paths, whose order differs between systems. */
+  private static List<String> namesBelow(Path folder) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      return files
+          .filter(Files::isRegularFile)
+          .map(file -> Platform.portable(folder.relativize(file).toString()))
+          .sorted()
+          .toList();
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.orcastrike.core.internal.loader;
 
 import io.orcastrike.api.LoadTest;
-import io.orcastrike.core.internal.bundle.BundleLock.Digests;
+import io.orcastrike.core.internal.bundle.BundleLock;
 import io.orcastrike.core.internal.bundle.Sha256;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.spi.LoadedBundle;
@@ -213,10 +213,10 @@ public record TestFiles(
   private List<LockedFile> lock() throws IOException {
     List<LockedFile> lock = new ArrayList<>();
     if (!compiled.isEmpty()) {
-      lock.add(Digests.lock(main));
+      lock.add(BundleLock.entryOf(main));
     }
     for (Path file : classPath) {
-      lock.add(Digests.lock(file));
+      lock.add(BundleLock.entryOf(file));
     }
     Map<String, Path> named = new TreeMap<>(data);
     named.putAll(otherSources);
