@@ -7,7 +7,6 @@ import co.elastic.clients.util.BinaryData;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,7 +55,7 @@ final class BulkSender {
    * @throws InterruptedException if the thread is interrupted; some documents may already be stored
    */
   void send(List<Document> documents) throws InterruptedException {
-    Backoff backoff = new Backoff(ThreadLocalRandom.current());
+    Backoff backoff = new Backoff();
     List<Document> left = documents;
     while (!left.isEmpty()) {
       left = attempt(left);
