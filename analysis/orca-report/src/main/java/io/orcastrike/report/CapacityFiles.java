@@ -88,17 +88,15 @@ final class CapacityFiles implements ResultStore {
     if (folder == null) {
       return;
     }
-    write(folder.resolve(CapacityJson.NAME), file -> CapacityJson.write(folder, result));
-    write(
-        folder.resolve("summary.md"),
-        file -> AtomicFile.write(file, SummaryMarkdown.text(result, runs)));
+    write(folder.resolve(CapacityJson.NAME), CapacityJson.text(result));
+    write(folder.resolve("summary.md"), SummaryMarkdown.text(result, runs));
     runs.best()
         .map(TrialRun::report)
         .ifPresent(
             report ->
                 write(
                     folder.resolve(ReportPage.NAME),
-                    ReportPage.of(report).capacity(result, runs)::writeTo));
+                    ReportPage.of(report).capacity(result, runs).html()));
   }
 
   @Override
@@ -137,13 +135,9 @@ final class CapacityFiles implements ResultStore {
     }
   }
 
-  private interface Writer {
-    void write(Path file) throws IOException;
-  }
-
-  private void write(Path named, Writer writer) {
+  private void write(Path named, String text) {
     try {
-      writer.write(named);
+      AtomicFile.write(named, text);
       written.add(named);
     } catch (IOException e) {
       warnings.add("cannot write %s: %s".formatted(named, e));

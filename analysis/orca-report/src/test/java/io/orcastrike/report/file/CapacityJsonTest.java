@@ -11,6 +11,7 @@ import io.orcastrike.report.internal.capacity.CapacitySearch;
 import io.orcastrike.report.internal.capacity.CapacitySearchResult;
 import io.orcastrike.report.internal.capacity.SearchOutcome;
 import io.orcastrike.report.internal.capacity.TrialDataBuilder;
+import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.file.CapacityJson;
 import io.orcastrike.result.Load;
 import io.orcastrike.testkit.SampleReports;
@@ -45,7 +46,7 @@ class CapacityJsonTest {
 
   @Test
   void writesCompleteFile() throws IOException {
-    CapacityJson.write(folder.resolve("a"), result());
+    AtomicFile.write(folder.resolve("a").resolve(CapacityJson.NAME), CapacityJson.text(result()));
     assertThat(Files.readString(folder.resolve("a/capacity.json")))
         .isEqualTo(CapacityJson.text(result()))
         .isASCII()

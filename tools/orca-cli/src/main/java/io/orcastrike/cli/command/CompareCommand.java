@@ -10,7 +10,7 @@ import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.compare.RunComparer;
-import io.orcastrike.report.internal.file.SummaryMarkdown;
+import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.html.ReportPage;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
@@ -124,7 +124,8 @@ public final class CompareCommand implements Callable<Integer> {
   private void writeMarkdown(RunReport first, RunReport second, Comparison comparison, Path file)
       throws CliException {
     try {
-      SummaryMarkdown.write(console.directory().resolve(file), first, second, comparison);
+      AtomicFile.write(
+          console.directory().resolve(file), ResultFormats.markdown(first, second, comparison));
     } catch (IOException e) {
       throw CliException.of(
           "cannot write the summary: " + e,

@@ -2,8 +2,6 @@ package io.orcastrike.report.internal.file;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.report.internal.capacity.CapacitySearchResult;
-import java.io.IOException;
-import java.nio.file.Path;
 
 /**
  * Writes {@code capacity.json}, the result of a capacity search: the record {@link
@@ -17,11 +15,6 @@ public final class CapacityJson {
   public static final String NAME = "capacity.json";
 
   private CapacityJson() {}
-
-  /** Writes the document into a folder, which is created if needed. */
-  public static void write(Path folder, CapacitySearchResult result) throws IOException {
-    AtomicFile.write(folder.resolve(NAME), text(result));
-  }
 
   /** Returns the document, with a line break at its end; every character in it is ASCII. */
   public static String text(CapacitySearchResult result) {

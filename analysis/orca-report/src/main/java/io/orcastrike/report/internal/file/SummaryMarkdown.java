@@ -55,12 +55,6 @@ public final class SummaryMarkdown {
             MarkdownTables.table(TrialTable.of(search).withoutDetails()));
   }
 
-  /** Writes the comment for a pull request to a file, creating its folder if needed. */
-  public static void write(Path file, RunReport before, RunReport after, Comparison comparison)
-      throws IOException {
-    AtomicFile.write(file, text(before, after, comparison));
-  }
-
   /** Returns a comment for a pull request: the answer, with the tables folded away. */
   public static String text(RunReport before, RunReport after, Comparison comparison) {
     ComparisonAnswer answer = new ComparisonAnswer(before, after, Deliveries.NONE, comparison);
