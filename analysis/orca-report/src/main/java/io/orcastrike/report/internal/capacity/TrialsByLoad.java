@@ -14,10 +14,7 @@ final class TrialsByLoad {
 
   TrialsByLoad(Collection<Trial> trials) {
     for (Trial trial : trials) {
-      loads.merge(
-          trial.load(),
-          LoadOutcomes.NONE.plus(trial.outcome()),
-          (before, one) -> before.plus(trial.outcome()));
+      loads.put(trial.load(), at(trial.load()).plus(trial.outcome()));
     }
   }
 

@@ -29,8 +29,8 @@ public record HistoryCharts(List<RunRecord> runs, Map<Integer, String> marks) {
 
   /** Returns the chart of p50 and p95. It cuts off outliers, which would flatten all other runs. */
   public HtmlWriter latency(String title, String subject) {
-    double peak = largest(each(Kind.P95, subject, Measure::value));
-    double allowed = largest(each(Kind.P95, subject, HistoryCharts::allowed));
+    double peak = StaticCharts.max(each(Kind.P95, subject, Measure::value));
+    double allowed = StaticCharts.max(each(Kind.P95, subject, HistoryCharts::allowed));
     Axis y = Axis.upTo(allowed > 0 ? Math.clamp(peak, allowed, 2 * allowed) : Math.max(peak, 1));
     SvgChart chart = begin(title, y);
     draw(chart, "p95", ChartColor.PURPLE, Kind.P95, subject);
@@ -44,9 +44,8 @@ public record HistoryCharts(List<RunRecord> runs, Map<Integer, String> marks) {
   /** Returns the chart of one measure. */
   public HtmlWriter single(String title, Kind kind, String subject, DoubleFunction<String> label) {
     double largest =
-        Math.max(
-            largest(each(kind, subject, Measure::value)),
-            largest(each(kind, subject, HistoryCharts::allowed)));
+        StaticCharts.max(
+            each(kind, subject, Measure::value), each(kind, subject, HistoryCharts::allowed));
     Axis y = Axis.upTo(largest > 0 ? largest : kind == Kind.ERRORS ? 0.01 : 1);
     SvgChart chart = begin(title, y.labelled(label));
     draw(chart, "", ChartColor.BLUE, kind, subject);
@@ -107,10 +106,6 @@ public record HistoryCharts(List<RunRecord> runs, Map<Integer, String> marks) {
     if (Double.isFinite(values[values.length - 1])) {
       chart.dot(ink, runs.size(), values[values.length - 1]);
     }
-  }
-
-  private static double largest(double[] values) {
-    return Arrays.stream(values).filter(Double::isFinite).max().orElse(0);
   }
 
   /** Returns a number for each run; NaN if it lacks the measure. */

@@ -224,7 +224,8 @@ public final class StaticCharts {
     return plot.svg();
   }
 
-  private static double max(double[]... figures) {
+  /** Returns the largest finite figure, or 0 if there is none. */
+  static double max(double[]... figures) {
     return Arrays.stream(figures)
         .flatMapToDouble(Arrays::stream)
         .filter(Double::isFinite)
