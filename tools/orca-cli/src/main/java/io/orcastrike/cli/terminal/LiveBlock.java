@@ -59,7 +59,7 @@ public final class LiveBlock {
     lines.addAll(block.wrapped("load", String.join("; ", info.load()), TextStyle.PLAIN));
     lines.add(block.activity());
     lines.add(block.times());
-    lines.add(block.failed(block.failures()));
+    lines.add(block.failed());
     lines.addAll(block.limits());
     lines.add(block.slowest());
     lines.add(block.drones());
@@ -188,26 +188,17 @@ public final class LiveBlock {
         .toString();
   }
 
-  /** The failed requests of the whole run, or else of its last seconds. */
-  private record FailedRequests(boolean isOverall, long count, double share) {}
-
-  /** Takes the last seconds only while nothing has been measured, as in the warm-up. */
-  private FailedRequests failures() {
-    Stats all = progress.measured();
-    return all.count() == 0 && isRecent()
-        ? new FailedRequests(false, requests.failed(), requests.errorRate())
-        : new FailedRequests(true, all.failed(), all.errorRate().orElse(0));
-  }
-
   /** The counts, and the most frequent error. */
-  private String failed(FailedRequests failures) {
+  private String failed() {
+    Stats all = progress.measured();
+    // Takes the last seconds only while nothing has been measured, as in the warm-up.
+    boolean isOverall = all.count() > 0 || !isRecent();
+    long failed = isOverall ? all.failed() : requests.failed();
+    double share = isOverall ? all.errorRate().orElse(0) : requests.errorRate();
     List<String> counts = new ArrayList<>();
-    long failed = failures.count();
-    String when = failures.isOverall() ? "overall: " : requests.span() + ": ";
+    String when = isOverall ? "overall: " : requests.span() + ": ";
     if (failed > 0) {
-      counts.add(
-          "%s (%s)"
-              .formatted(Formats.plural(failed, "request"), Formats.percent(failures.share())));
+      counts.add("%s (%s)".formatted(Formats.plural(failed, "request"), Formats.percent(share)));
     } else if (now.failedIterations() > 0) {
       counts.add(Formats.plural(now.failedIterations(), "iteration"));
     }
@@ -216,7 +207,7 @@ public final class LiveBlock {
       counts.add(Formats.plural(dropped, "iteration") + " never started");
     }
     if (counts.isEmpty()) {
-      return line("failed").add(failures.isOverall() ? "" : when).add("none").toString();
+      return line("failed").add(isOverall ? "" : when).add("none").toString();
     }
     TerminalLine line = line("failed").add(when).add(String.join(", ", counts), TextStyle.BAD);
     if (failed + now.failedIterations() > 0 && !progress.errors().isEmpty()) {
