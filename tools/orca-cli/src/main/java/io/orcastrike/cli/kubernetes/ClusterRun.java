@@ -161,10 +161,8 @@ public final class ClusterRun implements AutoCloseable {
   }
 
   private List<PodState> pods() throws CliException, InterruptedException {
-    List<PodState> pods = new ArrayList<>();
     JsonNode found = kubectl.ask("", "get", "pods", "-o", "json", "--selector=" + OF_RUN + name);
-    found.path("items").forEach(pod -> pods.add(PodState.of(pod)));
-    return pods;
+    return found.path("items").valueStream().map(PodState::of).toList();
   }
 
   private PodState leader(String pod) throws CliException, InterruptedException {
