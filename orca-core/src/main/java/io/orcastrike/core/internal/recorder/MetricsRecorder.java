@@ -22,7 +22,6 @@ import io.orcastrike.core.internal.metrics.StepNameLimit;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DroneHealth;
-import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.IterationEvent.Connection;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Stats;
@@ -219,8 +218,8 @@ public final class MetricsRecorder {
     int second = all ? Integer.MAX_VALUE : to;
     List<MetricsSnapshot.WorkloadCounts> loads = new ArrayList<>();
     for (WorkloadRecorder workload : workloads.values()) {
-      loads.add(workload.cut(false, to, all));
-      loads.add(workload.cut(true, to, all));
+      loads.add(workload.cut(false, second));
+      loads.add(workload.cut(true, second));
     }
     List<SeriesStats> series = new ArrayList<>();
     for (SeriesRecorder cell : cells.values()) {
@@ -322,6 +321,10 @@ public final class MetricsRecorder {
     return exchanges;
   }
 
+  ErrorRecorder errors() {
+    return errors;
+  }
+
   StepNameLimit stepNames() {
     return stepNames;
   }
@@ -359,15 +362,6 @@ public final class MetricsRecorder {
   /** Returns the microseconds from the start of the run to an instant. */
   long micros(long nanos) {
     return Math.max(0, (nanos - t0) / 1_000);
-  }
-
-  void error(
-      String scenario,
-      String step,
-      Throwable error,
-      ErrorGroup.Example iteration,
-      List<String> tokens) {
-    errors.add(scenario, step, error, iteration, tokens);
   }
 
   /** Masks a name, unless a threshold has it: there it can match a secret only by chance. */

@@ -441,11 +441,7 @@ public final class ScenarioRecorder {
       long number,
       long user,
       List<String> tokens) {
-    recorder.error(
-        scenario,
-        step == null ? "" : step.name(),
-        error,
-        new ErrorGroup.Example(workload, number, user, trace),
-        tokens);
+    ErrorGroup.Example iteration = new ErrorGroup.Example(workload, number, user, trace);
+    recorder.errors().add(scenario, step == null ? "" : step.name(), error, iteration, tokens);
   }
 }

@@ -48,11 +48,6 @@ final class SecondCounter {
     }
   }
 
-  /** Takes everything. */
-  long cutAll() {
-    return cut(Integer.MAX_VALUE);
-  }
-
   private void moveTo(int second) {
     moving.lock();
     try {

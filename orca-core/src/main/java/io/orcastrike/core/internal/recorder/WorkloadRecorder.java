@@ -101,21 +101,17 @@ public final class WorkloadRecorder {
     return new PauseSums(pauses.sum(), lateMicros.sum() / 1_000, failedMicros.sum() / 1_000);
   }
 
-  MetricsSnapshot.WorkloadCounts cut(boolean warm, int second, boolean all) {
+  MetricsSnapshot.WorkloadCounts cut(boolean warm, int second) {
     Counts counts = counts(warm);
     return new MetricsSnapshot.WorkloadCounts(
         workload,
         warm,
-        cut(counts.planned, second, all),
-        cut(counts.started, second, all),
+        counts.planned.cut(second),
+        counts.started.cut(second),
         new IterationTotals.Dropped(
-            cut(counts.dropped(DropReason.LIMIT), second, all),
-            cut(counts.dropped(DropReason.GENERATOR), second, all),
-            cut(counts.dropped(DropReason.LATE), second, all)));
-  }
-
-  private static long cut(SecondCounter counter, int second, boolean all) {
-    return all ? counter.cutAll() : counter.cut(second);
+            counts.dropped(DropReason.LIMIT).cut(second),
+            counts.dropped(DropReason.GENERATOR).cut(second),
+            counts.dropped(DropReason.LATE).cut(second)));
   }
 
   private Counts counts(boolean warm) {

@@ -37,7 +37,7 @@ class SecondCounterTest {
 
     assertThat(counter.cut(6)).isEqualTo(1);
     assertThat(counter.cut(7)).isEqualTo(2);
-    assertThat(counter.cutAll()).isEqualTo(4);
+    assertThat(counter.cut(Integer.MAX_VALUE)).isEqualTo(4);
   }
 
   @Test
@@ -122,6 +122,6 @@ class SecondCounterTest {
       }
     }
 
-    assertThat(cut.get() + counter.cutAll()).isEqualTo((long) writers * each);
+    assertThat(cut.get() + counter.cut(Integer.MAX_VALUE)).isEqualTo((long) writers * each);
   }
 }
