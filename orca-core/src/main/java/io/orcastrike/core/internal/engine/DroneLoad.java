@@ -47,10 +47,6 @@ public final class DroneLoad {
   private final Map<String, Long> announced = new HashMap<>();
 
   private RunPlan plan;
-
-  /** When the last workload with a duration ends. Fixed iterations hold until then. */
-  private long timedEnd;
-
   private Optional<RequestLog> requestLog = Optional.empty();
   private boolean stoppedEarly;
   private boolean aborted;
@@ -106,7 +102,6 @@ public final class DroneLoad {
     this.t0 = t0;
     Pauses pauses = new Pauses(clock, loops);
     this.plan = plan;
-    this.timedEnd = timedEnd();
     this.runs =
         schedule -> new WorkloadRun(schedule, partition, clock, lease, t0, recorder, pauses);
     addParts(plan.schedules());
@@ -184,7 +179,6 @@ public final class DroneLoad {
     }
     announced.put(workload, instant);
     plan = plan.with(announced);
-    timedEnd = timedEnd();
     if (!stoppedEarly) {
       addParts(plan.followers(plan.schedule(workload))).forEach(this::start);
     }
@@ -223,6 +217,7 @@ public final class DroneLoad {
   public void tick(long now) {
     probe.recordOverdue(now);
     parts.forEach(part -> tick(part, now));
+    long timedEnd = timedEnd();
     if (now >= timedEnd) {
       parts.stream()
           .filter(part -> part.run.start() < timedEnd)
@@ -233,6 +228,7 @@ public final class DroneLoad {
     }
   }
 
+  /** Returns when the last workload with a duration ends. Fixed iterations hold until then. */
   private long timedEnd() {
     return plan.schedules().stream()
         .filter(each -> each.starts() && !(each.profile() instanceof Iterations))
