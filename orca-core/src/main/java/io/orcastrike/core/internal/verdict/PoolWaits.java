@@ -15,6 +15,7 @@ import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.internal.wording.ThresholdResults;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +54,7 @@ record PoolWaits(Measurements run) {
     Distribution waits = waits(request);
     return new Fault.RequestsQueued(
         run.place(request.scenario(), request.step()),
-        countLong(waits),
+        waits.countFrom(LONG_MICROS),
         calls(request).count(),
         Durations.ofMicros(waits.max().orElseThrow()));
   }
@@ -65,8 +66,9 @@ record PoolWaits(Measurements run) {
   boolean isQueued(SeriesKey request) {
     Distribution calls = calls(request);
     Distribution waits = waits(request);
-    return countLong(waits) > 0
-        && countLong(waits) == countLong(calls)
+    long longWaits = waits.countFrom(LONG_MICROS);
+    return longWaits > 0
+        && longWaits == calls.countFrom(LONG_MICROS)
         && calls.max().orElseThrow() < waits.max().orElseThrow() + LONG_MICROS;
   }
 
@@ -81,13 +83,6 @@ record PoolWaits(Measurements run) {
 
   private Distribution timesOf(String scenario, String step) {
     return run.whole().times(key -> key.scenario().equals(scenario) && key.step().equals(step));
-  }
-
-  private static long countLong(Distribution times) {
-    return times.buckets().stream()
-        .filter(each -> each.upTo() >= LONG_MICROS)
-        .mapToLong(Distribution.Bucket::count)
-        .sum();
   }
 
   /** Returns the wait if it explains every one of the failed thresholds on the time of requests. */
@@ -114,10 +109,9 @@ record PoolWaits(Measurements run) {
     }
     return switch (result.kind()) {
       case LATENCY ->
-          (result.requests().isEmpty() ? List.of(result) : result.requests())
-              .stream()
-                  .filter(each -> each.state() == ThresholdResult.State.FAILED)
-                  .map(each -> explain(each, allowance(breach.threshold()), result.bound() * 1e3));
+          ThresholdResults.byRequest(result)
+              .filter(each -> each.state() == ThresholdResult.State.FAILED)
+              .map(each -> explain(each, allowance(breach.threshold()), result.bound() * 1e3));
       case SLOWDOWN ->
           Stream.of(explain(result, USUAL_ALLOWANCE, result.bound() * TimeCounts.FLOOR_MICROS));
       default -> Stream.empty();
