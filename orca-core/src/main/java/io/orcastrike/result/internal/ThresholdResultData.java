@@ -94,7 +94,7 @@ public record ThresholdResultData(
         .expression(threshold + (origin == Origin.DEFAULT ? " by default" : ""))
         .metric(metric.toString())
         .limit(threshold.limitText())
-        .words(Optional.of(MetricWords.of(threshold, Inspection.selector(metric))))
+        .words(MetricWords.of(threshold, Inspection.selector(metric)))
         .kind(metric.kind())
         .subject(metric.subject())
         .scenario(Inspection.selector(metric).scenario())

@@ -13,7 +13,6 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.List;
-import java.util.OptionalDouble;
 
 /** Evaluates a threshold on what an iteration costs the system under test. */
 record CostEvaluator(Threshold threshold) implements ThresholdEvaluator {
@@ -43,8 +42,7 @@ record CostEvaluator(Threshold threshold) implements ThresholdEvaluator {
     double observed = rounded(amount);
     double error = cost.standardError().orElse(0);
     ThresholdResultDataBuilder result =
-        ThresholdResultData.builder(threshold, Origin.PLAN, State.INCONCLUSIVE)
-            .observed(OptionalDouble.of(observed));
+        ThresholdResultData.builder(threshold, Origin.PLAN, State.INCONCLUSIVE).observed(observed);
     if (!CostResultData.coversRun(cost)) {
       return result.remark(new Remark.CostGap(cost.coverage())).build();
     }

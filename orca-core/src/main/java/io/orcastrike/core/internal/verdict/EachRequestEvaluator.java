@@ -111,7 +111,7 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
             .flatMap(each -> each.faults().stream())
             .distinct()
             .toList());
-    worst.words(Optional.of(MetricWords.of(threshold, Inspection.selector(threshold.metric()))));
+    worst.words(MetricWords.of(threshold, Inspection.selector(threshold.metric())));
     return worst.build();
   }
 

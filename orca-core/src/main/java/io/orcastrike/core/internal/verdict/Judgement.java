@@ -77,7 +77,7 @@ final class Judgement {
   private ThresholdResultDataBuilder builder(State state) {
     return ThresholdResultData.builder(threshold, origin, state)
         .step(criterion.of().step())
-        .words(Optional.of(MetricWords.of(threshold, criterion.of())));
+        .words(MetricWords.of(threshold, criterion.of()));
   }
 
   private boolean needsCases() {
@@ -137,7 +137,7 @@ final class Judgement {
     if (state == State.FAILED) {
       result.faults(new ThresholdFaults(run).of(threshold, reader));
       if (reader.failedOnlyBetweenRequests(run)) {
-        result.words(Optional.of(MetricWords.betweenRequests(threshold, criterion.of())));
+        result.words(MetricWords.betweenRequests(threshold, criterion.of()));
       }
     }
     if (figure.fails() && !tracks.bestCase().hasOutliers()) {

@@ -13,7 +13,6 @@ import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 
 /** Evaluates a threshold on the anomalies of a ledger, once the ledger has been read. */
 record LedgerEvaluator(Threshold threshold, Origin origin, Metric.OfLedger metric) {
@@ -65,8 +64,7 @@ record LedgerEvaluator(Threshold threshold, Origin origin, Metric.OfLedger metri
             : Optional.of(
                 new Remark.Writes(anomaly, writes, found.found().orElseThrow() == 0, foundOthers));
     ThresholdResultDataBuilder result =
-        ThresholdResultData.builder(threshold, origin, State.PASSED)
-            .observed(OptionalDouble.of(count));
+        ThresholdResultData.builder(threshold, origin, State.PASSED).observed(count);
     if (!threshold.comparison().passes(count, threshold.bound())) {
       result.period(firstFailed(writes).map(it -> periods.of(it, false)));
       return result.state(State.FAILED).remark(remark).build();

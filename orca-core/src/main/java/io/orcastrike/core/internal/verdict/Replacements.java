@@ -197,7 +197,7 @@ record Replacements(Measurements run, Threshold ofDefault) {
     if (!Selection.hasPeriod(ofDefault) && result.observed().isPresent()) {
       narrowed
           .observed(Math.min(rest.share, result.observed().getAsDouble()))
-          .words(Optional.of(result.description() + MetricWords.except(named)))
+          .words(result.description() + MetricWords.except(named))
           .period(Optional.empty());
     }
     return narrowed.build();

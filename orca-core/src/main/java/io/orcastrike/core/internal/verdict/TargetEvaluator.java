@@ -16,7 +16,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -49,8 +48,7 @@ record TargetEvaluator(Threshold threshold) implements ThresholdEvaluator {
             .max(threshold.comparison().isMinimum() ? rising.reversed() : rising)
             .orElseThrow();
     ThresholdResultDataBuilder result =
-        ThresholdResultData.builder(threshold, Origin.PLAN, State.PASSED)
-            .observed(OptionalDouble.of(value(worst)));
+        ThresholdResultData.builder(threshold, Origin.PLAN, State.PASSED).observed(value(worst));
     if (!passes(value(worst))) {
       boolean hasDataAtEnd = !atEnd(run).isEmpty();
       result.state(State.FAILED).period(firstFailed(worst).map(it -> periods.of(it, hasDataAtEnd)));

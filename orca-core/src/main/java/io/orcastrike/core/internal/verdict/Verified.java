@@ -10,7 +10,6 @@ import io.orcastrike.result.internal.LedgerResultData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import java.util.List;
-import java.util.OptionalDouble;
 import java.util.function.Predicate;
 
 /**
@@ -38,7 +37,7 @@ public record Verified(List<LedgerResult> ledgers, List<FinalCheck> finalChecks)
     ThresholdResult result() {
       ThresholdResultDataBuilder result = ThresholdResultData.ofFinalCheck(name, state);
       if (state != State.INCONCLUSIVE) {
-        result.observed(OptionalDouble.of(state == State.FAILED ? 1 : 0));
+        result.observed(state == State.FAILED ? 1 : 0);
       }
       return (explanation.isEmpty() ? result : result.remark(new Remark.Quoted(explanation)))
           .build();
