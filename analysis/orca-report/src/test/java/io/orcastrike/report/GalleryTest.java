@@ -20,8 +20,8 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ConnectionRecorder;
 import io.orcastrike.api.client.ResponseDetails;
+import io.orcastrike.api.internal.BuiltInCounters;
 import io.orcastrike.api.internal.ClientLimitTimeoutException;
-import io.orcastrike.api.internal.Holds;
 import io.orcastrike.api.internal.WaitTimeoutException;
 import io.orcastrike.core.internal.leader.SimulatedRun;
 import io.orcastrike.report.internal.answer.Figures;
@@ -879,7 +879,7 @@ class GalleryTest {
                 socket.closed();
               } else {
                 socket.ended("close code 1000");
-                it.count(Holds.endedEarly("websocket"), 1);
+                it.count(BuiltInCounters.holdsEndedEarly("websocket"), 1);
                 it.pause(ofSeconds(1));
               }
             });

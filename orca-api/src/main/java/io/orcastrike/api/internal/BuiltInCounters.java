@@ -41,6 +41,11 @@ public final class BuiltInCounters {
     return protocol + " reconnects";
   }
 
+  /** Returns the counter of holds that the server ended normally before the load had ended. */
+  public static String holdsEndedEarly(String protocol) {
+    return protocol + " holds ended early";
+  }
+
   /**
    * Tells whether a counter is Orca's, apart from those of {@code Traffic}.
    *
@@ -58,6 +63,6 @@ public final class BuiltInCounters {
         received(protocol),
         dropped(protocol),
         reconnects(protocol),
-        Holds.endedEarly(protocol));
+        holdsEndedEarly(protocol));
   }
 }

@@ -4,7 +4,7 @@ import io.orcastrike.api.Conversation;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ConnectionRecorder;
-import io.orcastrike.api.internal.Holds;
+import io.orcastrike.api.internal.BuiltInCounters;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -215,7 +215,7 @@ public final class ConversationState<M> {
     hold(loadEnd);
     requireNotLost();
     if (!isOpen() && !isClosing() && !loadEnd.isDone()) {
-      iteration.count(Holds.endedEarly(protocol), 1);
+      iteration.count(BuiltInCounters.holdsEndedEarly(protocol), 1);
     }
   }
 

@@ -8,7 +8,6 @@ import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
 import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.BuiltInCounters;
-import io.orcastrike.api.internal.Holds;
 import io.orcastrike.api.internal.PathIds;
 import io.orcastrike.core.internal.load.Grace;
 import io.orcastrike.core.internal.load.Partition;
@@ -155,7 +154,11 @@ record Warnings(Measurements run) {
     opened.forEach(
         (protocol, all) -> {
           long early =
-              Math.min(all, run.whole().counters().getOrDefault(Holds.endedEarly(protocol), 0L));
+              Math.min(
+                  all,
+                  run.whole()
+                      .counters()
+                      .getOrDefault(BuiltInCounters.holdsEndedEarly(protocol), 0L));
           if (early >= Measurements.MIN_CASES && (double) early / all >= ErrorLimits.MAX_ERRORS) {
             warnings.add(new Fault.ConnectionsEnded(protocol, early, all));
           }
