@@ -46,7 +46,7 @@ final class PlanRules {
     }
     checkVerification(plan, mistakes);
     for (Threshold threshold : plan.thresholds()) {
-      ThresholdRules.check(threshold, plan, mistakes.at("threshold " + threshold));
+      new ThresholdRules(threshold, plan, mistakes.at("threshold " + threshold)).check();
     }
   }
 

@@ -11,22 +11,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Validates a threshold against its plan. */
-final class ThresholdRules {
-  private final Threshold threshold;
-  private final Plan plan;
-  private final Mistakes mistakes;
-
-  private ThresholdRules(Threshold threshold, Plan plan, Mistakes mistakes) {
-    this.threshold = threshold;
-    this.plan = plan;
-    this.mistakes = mistakes;
-  }
-
-  static void check(Threshold threshold, Plan plan, Mistakes mistakes) {
-    new ThresholdRules(threshold, plan, mistakes).check();
-  }
-
-  private void check() {
+record ThresholdRules(Threshold threshold, Plan plan, Mistakes mistakes) {
+  void check() {
     checkMetric();
     switch (threshold.metric().kind().unit()) {
       case MILLISECONDS -> checkNotNegative("a duration");
