@@ -3,6 +3,7 @@ package io.orcastrike.http.internal.encoding;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.charset.Charset;
+import java.util.function.IntPredicate;
 
 /** Percent-encoding of RFC 3986, over UTF-8. */
 public final class PercentEncoding {
@@ -21,22 +22,11 @@ public final class PercentEncoding {
   public static void append(StringBuilder to, String value) {
     for (int i = 0; i < value.length(); i++) {
       if (!isUnreserved(value.charAt(i))) {
-        appendRest(to, value, i);
+        appendBytes(to, value.getBytes(UTF_8), PercentEncoding::isUnreserved);
         return;
       }
     }
     to.append(value);
-  }
-
-  private static void appendRest(StringBuilder to, String value, int from) {
-    to.append(value, 0, from);
-    for (byte b : value.substring(from).getBytes(UTF_8)) {
-      if (isUnreserved((char) (b & 0xff))) {
-        to.append((char) b);
-      } else {
-        appendByte(to, b);
-      }
-    }
   }
 
   /**
@@ -49,32 +39,26 @@ public final class PercentEncoding {
       return url;
     }
     StringBuilder encoded = new StringBuilder(url.length() + 16);
-    for (byte b : url.getBytes(charset)) {
-      if (isAllowed(b & 0xff)) {
-        encoded.append((char) b);
-      } else {
-        appendByte(encoded, b);
-      }
-    }
+    appendBytes(encoded, url.getBytes(charset), PercentEncoding::isAllowed);
     return encoded.toString();
   }
 
   /** Appends a query, encoding only what a request line cannot hold. */
   public static void appendRaw(StringBuilder to, String query) {
-    for (byte b : query.getBytes(UTF_8)) {
-      if (b > ' ' && b != 0x7f && b != '#') {
+    appendBytes(to, query.getBytes(UTF_8), c -> c > ' ' && c < 0x7f && c != '#');
+  }
+
+  private static void appendBytes(StringBuilder to, byte[] bytes, IntPredicate isPlain) {
+    for (byte b : bytes) {
+      if (isPlain.test(b & 0xff)) {
         to.append((char) b);
       } else {
-        appendByte(to, b);
+        to.append('%').append(HEX[(b >> 4) & 0xf]).append(HEX[b & 0xf]);
       }
     }
   }
 
-  private static void appendByte(StringBuilder to, byte b) {
-    to.append('%').append(HEX[(b >> 4) & 0xf]).append(HEX[b & 0xf]);
-  }
-
-  private static boolean isUnreserved(char c) {
+  private static boolean isUnreserved(int c) {
     return (c >= 'a' && c <= 'z')
         || (c >= 'A' && c <= 'Z')
         || (c >= '0' && c <= '9')
