@@ -4,6 +4,7 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,48 +21,18 @@ public final class CookieDate {
   private static final Pattern YEAR = Pattern.compile("(\\d{2,4})(\\D.*)?");
   private static final List<String> MONTHS =
       List.of("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec");
-
-  private @Nullable Matcher time;
-  private @Nullable Matcher day;
-  private int month;
-  private @Nullable Matcher year;
+  private static final Pattern MONTH = Pattern.compile("(?is)(" + String.join("|", MONTHS) + ").*");
 
   private CookieDate() {}
 
   /** Parses a date; null if it is invalid. */
   public static @Nullable Instant of(String text) {
-    CookieDate date = new CookieDate();
-    for (String token : DELIMITERS.split(text, -1)) {
-      date.take(token);
-    }
-    return date.instant();
-  }
-
-  /** Assigns a token to the first missing date part that it matches. */
-  private void take(String token) {
-    if (time == null && TIME.matcher(token).matches()) {
-      time = matched(TIME, token);
-    } else if (day == null && DAY.matcher(token).matches()) {
-      day = matched(DAY, token);
-    } else if (month == 0 && monthOf(token) > 0) {
-      month = monthOf(token);
-    } else if (year == null && YEAR.matcher(token).matches()) {
-      year = matched(YEAR, token);
-    }
-  }
-
-  private static Matcher matched(Pattern part, String token) {
-    Matcher matcher = part.matcher(token);
-    matcher.matches();
-    return matcher;
-  }
-
-  private static int monthOf(String token) {
-    return MONTHS.indexOf(Cookie.lower(token.substring(0, Math.min(3, token.length())))) + 1;
-  }
-
-  private @Nullable Instant instant() {
-    if (time == null || day == null || month == 0 || year == null) {
+    List<String> tokens = new ArrayList<>(List.of(DELIMITERS.split(text, -1)));
+    Matcher time = take(TIME, tokens); // in this order, since a token may match several parts
+    Matcher day = take(DAY, tokens);
+    Matcher month = take(MONTH, tokens);
+    Matcher year = take(YEAR, tokens);
+    if (time == null || day == null || month == null || year == null) {
       return null;
     }
     int parsed = number(year, 1);
@@ -69,7 +40,7 @@ public final class CookieDate {
     try {
       return LocalDateTime.of(
               century + parsed,
-              month,
+              MONTHS.indexOf(Cookie.lower(month.group(1))) + 1,
               number(day, 1),
               number(time, 1),
               number(time, 2),
@@ -78,6 +49,18 @@ public final class CookieDate {
     } catch (DateTimeException e) {
       return null; // such as the 31st of February
     }
+  }
+
+  /** Removes the first token that matches a date part, and returns the match. */
+  private static @Nullable Matcher take(Pattern part, List<String> tokens) {
+    for (int i = 0; i < tokens.size(); i++) {
+      Matcher matcher = part.matcher(tokens.get(i));
+      if (matcher.matches()) {
+        tokens.remove(i);
+        return matcher;
+      }
+    }
+    return null;
   }
 
   private static int number(Matcher part, int group) {
