@@ -7,11 +7,14 @@ public final class WaitTimes {
   /** How long a wait lasts unless the client or the step sets a timeout. */
   public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
+  private static final Duration MIN = Duration.ofMillis(1);
+  private static final Duration MAX = Duration.ofDays(1);
+
   private WaitTimes() {}
 
   /** Returns the time, or throws {@link IllegalArgumentException} unless it is 1 ms to 1 day. */
   public static Duration requireTime(String name, Duration time) {
-    if (time.compareTo(Duration.ofMillis(1)) < 0 || time.compareTo(Duration.ofDays(1)) > 0) {
+    if (time.compareTo(MIN) < 0 || time.compareTo(MAX) > 0) {
       throw new IllegalArgumentException("%s must be 1 ms to 1 day, was %s".formatted(name, time));
     }
     return time;

@@ -1,5 +1,6 @@
 package io.orcastrike.http.internal.wire;
 
+import static io.orcastrike.api.internal.WaitTimes.requireTime;
 import static java.util.Comparator.naturalOrder;
 
 import io.orcastrike.api.internal.Formats;
@@ -34,13 +35,13 @@ public record Timeouts(
 
   /** Checks the times. */
   public Timeouts {
-    check("waiting", waiting);
-    check("connect", connect);
-    check("tls", tls);
-    check("firstByte", firstByte);
-    check("body", body);
+    requireTime("timeout waiting", waiting);
+    requireTime("timeout connect", connect);
+    requireTime("timeout tls", tls);
+    requireTime("timeout firstByte", firstByte);
+    requireTime("timeout body", body);
     if (call != null) {
-      check("call", call);
+      requireTime("timeout call", call);
     }
   }
 
@@ -118,12 +119,5 @@ public record Timeouts(
     return new HttpTimeoutException(
         "call timed out after %s: %s"
             .formatted(Formats.duration(Objects.requireNonNull(call)), activity));
-  }
-
-  private static void check(String name, Duration time) {
-    if (time.compareTo(Duration.ofMillis(1)) < 0 || time.compareTo(MAX_TIME) > 0) {
-      throw new IllegalArgumentException(
-          "timeout %s must be 1 ms to 1 day, was %s".formatted(name, time));
-    }
   }
 }
