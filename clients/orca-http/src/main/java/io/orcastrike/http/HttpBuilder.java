@@ -564,8 +564,7 @@ public final class HttpBuilder {
         drone.closeAtEnd(
             new Client(
                 settings,
-                permission.andThen(
-                    origin -> context.reportTarget(origin.scheme() + "://" + origin.authority())),
+                permission.andThen(origin -> context.reportTarget(origin.url())),
                 () -> context.reportSetup("protocol", "HTTP/1.1"),
                 drone::count,
                 context::warn,

@@ -107,9 +107,7 @@ public record RequestAddress(Origin origin, String target) {
     String path = withoutQuery(target);
     String query = PercentEncoding.encodeIllegal(target.substring(path.length()), UTF_8);
     return URI.create(
-        origin.scheme()
-            + "://"
-            + origin.authority()
+        origin.url()
             + (path.replace("[", "%5B").replace("]", "%5D") + query)
                 .replaceAll("%(?![0-9a-fA-F]{2})", "%25"));
   }

@@ -39,14 +39,14 @@ public enum ReferrerPolicy {
           case SAME_ORIGIN, ORIGIN_WHEN_CROSS_ORIGIN, STRICT_ORIGIN_WHEN_CROSS_ORIGIN -> isSame;
           case NO_REFERRER_WHEN_DOWNGRADE, UNSAFE_URL -> true;
         };
-    String origin = text(page.origin());
+    String origin = page.origin().url();
     boolean fits = origin.length() + page.target().length() <= MAX_LENGTH;
     return hides(page.origin(), to) ? null : origin + (isWhole && fits ? page.target() : "/");
   }
 
   /** Returns the value of {@code Origin} for a POST. */
   public String origin(RequestAddress page, Origin to) {
-    return hides(page.origin(), to) ? "null" : text(page.origin());
+    return hides(page.origin(), to) ? "null" : page.origin().url();
   }
 
   private boolean hides(Origin from, Origin to) {
@@ -57,9 +57,5 @@ public enum ReferrerPolicy {
           from.secure() && !to.secure();
       case ORIGIN, ORIGIN_WHEN_CROSS_ORIGIN, UNSAFE_URL -> false;
     };
-  }
-
-  private static String text(Origin origin) {
-    return origin.scheme() + "://" + origin.authority();
   }
 }

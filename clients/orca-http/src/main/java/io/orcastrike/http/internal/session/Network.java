@@ -127,8 +127,8 @@ public final class Network implements Exchange {
     Origin origin = request.hop().origin();
     if (!settings.allows(origin)) {
       throw new IOException(
-          "call to %s://%s refused: add it to restrictTo(...) if it may get load (%s)"
-              .formatted(origin.scheme(), origin.authority(), request.call()));
+          "call to %s refused: add it to restrictTo(...) if it may get load (%s)"
+              .formatted(origin.url(), request.call()));
     }
   }
 

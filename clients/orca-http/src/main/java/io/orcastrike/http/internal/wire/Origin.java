@@ -113,6 +113,11 @@ public record Origin(boolean secure, String host, int port) {
     return port == (secure ? HTTPS : HTTP) ? bracketed() : bracketed() + ":" + port;
   }
 
+  /** Returns scheme and authority, such as {@code https://shop.example}. */
+  public String url() {
+    return scheme() + "://" + authority();
+  }
+
   /** Returns host and port, for messages. */
   @Override
   public String toString() {
