@@ -51,10 +51,11 @@
       <artifactId>orca-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The oldest supported JUnit, declared after Orca and without its BOM. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
-      <version>5.14.5</version>
+      <version>5.10.2</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

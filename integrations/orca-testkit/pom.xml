@@ -25,9 +25,11 @@
       <groupId>io.orcastrike</groupId>
       <artifactId>orca-core</artifactId>
     </dependency>
+    <!-- Provided, or Maven could combine this version of the API with the project's version of the engine. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.assertj</groupId>
