@@ -163,6 +163,14 @@ class LocalRunTest {
   }
 
   @Test
+  void warnsAboutParameterOfTestThatReadsNone() throws Exception {
+    RunReport report = new Script().run().parameter("target", "1").start().await();
+    assertThat(warnings(report))
+        .map(ReportedFault::toString)
+        .containsExactly("parameter \"target\" is not used; the test reads no parameters");
+  }
+
+  @Test
   void overridesAndReadsParameterInAnotherSpelling() throws Exception {
     Script script =
         new Script().prepare(drone -> drone.result("target", drone.parameters().text("target")));

@@ -133,8 +133,9 @@ public final class TestLifecycle {
   /** Returns a warning for each given parameter that neither the leader nor a drone has read. */
   public List<String> unusedParameters(Collection<String> readByDrones) {
     Set<String> read = askedParameters(readByDrones);
+    String used = read.isEmpty() ? "no parameters" : "only " + read;
     return unreadParameters(read).stream()
-        .map(name -> "parameter \"%s\" is not used; the test reads only %s".formatted(name, read))
+        .map(name -> "parameter \"%s\" is not used; the test reads %s".formatted(name, used))
         .toList();
   }
 
