@@ -13,7 +13,7 @@ public final class OrderTest implements LoadTest {
     return Plan.named("orders")
         .load("shoppers", users(100).hold(ofSeconds(30)))  // 100 people at once, for 30 seconds
         .scenario("order", this::order)                    // what each of them does, again and again
-        .threshold(p95().eachRequest().below(ofMillis(500)))  // 95% must be this fast
+        .threshold(p95().eachRequest().below(ofMillis(500)))  // 95% of the requests must be this fast
         .build();
   }
 
