@@ -1,7 +1,5 @@
 package io.orcastrike.cli.source;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
 import java.io.File;
@@ -34,7 +32,7 @@ final class MavenModule extends TestProject {
     try {
       List<Path> known = knownClassPath();
       if (known.isEmpty() || !isFresh(known)) {
-        new MavenProcess(console).compile(root(folder), folder, options);
+        new MavenProcess(console).compile(root(), folder, options);
         known = knownClassPath();
         Files.writeString(folder.resolve(FINGERPRINT_FILE), fingerprint(known));
       }
@@ -104,25 +102,25 @@ final class MavenModule extends TestProject {
         print.addAll(module.resolve("src/main"));
       }
     }
-    print.addAll(root(folder).resolve(ProjectTemplate.REPOSITORY_FOLDER));
+    print.addAll(root().resolve(ProjectTemplate.REPOSITORY_FOLDER));
     return print.text() + options;
   }
 
-  /** Returns the topmost folder of the modules that a module is built with. */
-  static Path root(Path module) throws IOException {
-    Path root = module;
-    for (Path above = module.getParent(); above != null; above = above.getParent()) {
+  /** The topmost folder of the modules that this one is built with. */
+  private Path root() throws IOException {
+    Path root = folder;
+    for (Path above = folder.getParent(); above != null; above = above.getParent()) {
       Path pom = above.resolve("pom.xml");
-      if (Files.isReadable(pom) && lists(pom, root)) {
-        root = above;
+      if (!Files.exists(pom) || !lists(pom, root)) {
+        return root;
       }
+      root = above;
     }
     return root;
   }
 
   private static boolean lists(Path pom, Path module) throws IOException {
-    // Unlike readString, this accepts a POM in another encoding.
-    Matcher modules = MODULE.matcher(new String(Files.readAllBytes(pom), UTF_8));
+    Matcher modules = MODULE.matcher(Files.readString(pom));
     while (modules.find()) {
       if (pom.resolveSibling(modules.group(1)).normalize().equals(module)) {
         return true;
