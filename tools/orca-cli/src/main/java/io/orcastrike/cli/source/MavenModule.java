@@ -90,10 +90,8 @@ final class MavenModule extends TestProject {
    */
   private String fingerprint(List<Path> classPath) throws IOException {
     Fingerprint print = new Fingerprint();
-    for (Path pom = folder;
-        pom != null && Files.exists(pom.resolve("pom.xml"));
-        pom = pom.getParent()) {
-      print.add(pom.resolve("pom.xml"));
+    for (Path above = folder; above != null; above = above.getParent()) {
+      print.add(above.resolve("pom.xml")); // a parent may be several folders up
     }
     for (Path entry : classPath) {
       if (isOfModule(entry)) {
