@@ -8,11 +8,11 @@ import java.util.Optional;
 /**
  * When a threshold failed. A period describes a failure, and never decides one.
  *
- * <p>A limit on a percentile or a share allows some bad cases, such as 5% for a p95. Its period is
- * the stretch of seconds in which the bad cases exceeded that allowance by the most. For any other
- * limit, it begins with the first window, or other measurement, that failed, and lasts while the
- * next ones fail too. A request counts in the second in which it ended, but a failure that a stall
- * led to begins with that stall.
+ * <p>A threshold on a percentile or a share allows some bad cases, such as 5% for a p95. Its period
+ * is the stretch of seconds in which the bad cases exceeded that allowance by the most. For any
+ * other threshold, it begins with the first window, or other measurement, that failed, and lasts
+ * while the next ones fail too. A request counts in the second in which it ended, but a failure
+ * that a stall led to begins with that stall.
  *
  * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
@@ -41,9 +41,9 @@ public interface FailurePeriod {
 
   /**
    * Tells whether the service recovered: the period ended at least 5 s before the load did, and in
-   * those last 5 s requests succeeded and every limit held. It is false if the run does not show
-   * that, and always while the run is in progress. Errors also end if the users who got them leave,
-   * so look for {@link Fault.UsersLeft} too.
+   * those last 5 s requests succeeded and every threshold held. It is false if the run does not
+   * show that, and always while the run is in progress. Errors also end if the users who got them
+   * leave, so look for {@link Fault.UsersLeft} too.
    */
   boolean recovered();
 

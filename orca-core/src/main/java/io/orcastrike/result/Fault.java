@@ -100,7 +100,7 @@ public sealed interface Fault {
   record ThresholdNotPassed(ThresholdResult threshold) implements Decisive {}
 
   /**
-   * A default threshold failed. That is only a warning, because a limit of the plan replaces it
+   * A default threshold failed. That is only a warning, because a threshold of the plan replaces it
    * without allowing what went wrong, or because the same errors have already failed the run.
    */
   @Experimental

@@ -171,8 +171,8 @@ public interface RunReport {
   List<CostResult> costs();
 
   /**
-   * Returns the 200 SQL statements that took the most time in the target's databases, in that
-   * order, followed by the sum of any others.
+   * Returns up to 200 SQL statements: those with the largest share of the calls, blocks or time in
+   * the target's databases. They are sorted by time, and followed by the sum of any others.
    */
   @Experimental
   List<StatementResult> statements();
@@ -189,9 +189,9 @@ public interface RunReport {
   List<Finding> findings();
 
   /**
-   * Returns where in the target the delayed requests were. If 50 requests were in flight during the
-   * slow seconds and 5 during the fast ones, 45 count as delayed. If thresholds failed for some
-   * steps, only their requests count. The list is empty unless a run with probes was slow.
+   * Returns where the delayed requests were. If 50 requests were in flight during the slow seconds
+   * and 5 during the fast ones, 45 count as delayed. If thresholds failed for some steps, only
+   * their requests count. The list is empty unless a run with probes was slow.
    */
   @Experimental
   List<RequestLocation> requestLocations();

@@ -122,7 +122,7 @@ public final class ProgressLog implements ResultSink {
     } else {
       line.add("requests=- failed=-");
     }
-    addIfAny(line, "failed_limits", now.failedThresholds().size());
+    addIfAny(line, "failed_thresholds", now.failedThresholds().size());
     addIfAny(line, "late_drones", now.late());
     addIfAny(line, "lost_drones", now.lost());
     Optional<String> note =

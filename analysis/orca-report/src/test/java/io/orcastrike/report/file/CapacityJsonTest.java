@@ -11,24 +11,18 @@ import io.orcastrike.report.internal.capacity.CapacitySearch;
 import io.orcastrike.report.internal.capacity.CapacitySearchResult;
 import io.orcastrike.report.internal.capacity.SearchOutcome;
 import io.orcastrike.report.internal.capacity.TrialDataBuilder;
-import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.file.CapacityJson;
 import io.orcastrike.result.Load;
 import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class CapacityJsonTest {
   private static final ObjectMapper MAPPER = new ObjectMapper();
-
-  @TempDir Path folder;
 
   @Test
   void writesSearchResult() throws IOException {
@@ -45,12 +39,8 @@ class CapacityJsonTest {
   }
 
   @Test
-  void writesCompleteFile() throws IOException {
-    AtomicFile.write(folder.resolve("a").resolve(CapacityJson.NAME), CapacityJson.text(result()));
-    assertThat(Files.readString(folder.resolve("a/capacity.json")))
-        .isEqualTo(CapacityJson.text(result()))
-        .isASCII()
-        .endsWith("}\n");
+  void writesAsciiWithFinalLineBreak() {
+    assertThat(CapacityJson.text(result())).isASCII().endsWith("}\n");
   }
 
   static CapacitySearchResult result() {

@@ -110,7 +110,8 @@ class ThresholdSummaryTest {
                 assertThat(text)
                     .contains("default limits", "Add a threshold of your own")
                     .doesNotContain("within its limits"));
-    assertThat(SummaryMarkdown.text(SampleReports.neverBegan())).doesNotContain("limit");
+    assertThat(SummaryMarkdown.text(SampleReports.neverBegan()))
+        .doesNotContain("limit", "threshold");
   }
 
   private void failed(Origin origin, String rule) {

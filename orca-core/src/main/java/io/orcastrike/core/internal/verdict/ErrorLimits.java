@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The plan's {@code errorRate} limits on one scenario: when they judge it, and which of its errors
- * they speak of. The requests without a name count as one request, whose name is empty.
+ * The plan's {@code errorRate} thresholds on one scenario: when they judge it, and which of its
+ * errors they speak of. The requests without a name count as one request, whose name is empty.
  *
  * <p>Immutable.
  */
@@ -26,13 +26,15 @@ final class ErrorLimits {
    */
   static final double MAX_ERRORS = 0.05;
 
-  /** A request that failed more often than this needs a warning, unless a limit allows as much. */
+  /**
+   * A request that failed more often than this needs a warning, unless a threshold allows as much.
+   */
   private static final double MAX_QUIET_SHARE = 0.5;
 
   private final Stats scenario;
   private final List<Limit> limits;
 
-  /** A limit, and the names of the requests and groups that it covers. */
+  /** A threshold, and the names of the requests and groups that it covers. */
   private record Limit(Threshold threshold, Predicate<String> names) {
     Selector of() {
       return Inspection.selector(threshold.metric());
@@ -42,17 +44,19 @@ final class ErrorLimits {
       return of().step().isPresent();
     }
 
-    /** A limit that aborts the run is only a safety stop. */
+    /** A threshold that aborts the run is only a safety stop. */
     boolean isTolerant() {
       return threshold.bound() > MAX_ERRORS && !threshold.aborts();
     }
 
-    /** A limit that is no looser than the default, and judges the whole run, replaces nothing. */
+    /**
+     * A threshold that is no looser than the default, and judges the whole run, replaces nothing.
+     */
     boolean isStrict() {
       return threshold.bound() <= MAX_ERRORS && !Selection.hasPeriod(threshold);
     }
 
-    /** The step may fail at other times, and the limit itself judges it within its time. */
+    /** The step may fail at other times, and the threshold itself judges it within its time. */
     boolean isOnStepForATime() {
       return namesStep() && Selection.hasPeriod(threshold);
     }
@@ -101,8 +105,9 @@ final class ErrorLimits {
   }
 
   /**
-   * Tells whether a limit counts the failures of a step. One on iterations misses those that the
-   * test catches, and one on all requests hardly notices a poll that times out after many of them.
+   * Tells whether a threshold counts the failures of a step. One on iterations misses those that
+   * the test catches, and one on all requests hardly notices a poll that times out after many of
+   * them.
    */
   boolean cover(String name) {
     Stats step = scenario.step(name);
@@ -122,7 +127,7 @@ final class ErrorLimits {
     return JudgedTime.of(covering(request).map(Limit::threshold));
   }
 
-  /** Tells whether a limit allows a request to fail, or judges its own share of errors. */
+  /** Tells whether a threshold allows a request to fail, or judges its own share of errors. */
   boolean replaceDefaultOf(String request) {
     return covering(request)
         .filter(each -> !each.isStrict())
@@ -134,7 +139,7 @@ final class ErrorLimits {
   }
 
   /**
-   * Returns the times in which the limits that name a step judge it, unless those are the whole
+   * Returns the times in which the thresholds that name a step judge it, unless those are the whole
    * run.
    */
   Stream<JudgedTime> timesOfSteps() {
@@ -149,12 +154,14 @@ final class ErrorLimits {
                 || (it.isOnStepForATime() && !JudgedTime.of(it.threshold).equals(time)));
   }
 
-  /** Leaves out the requests that may fail, or whose scenario has a limit that is not strict. */
+  /**
+   * Leaves out the requests that may fail, or whose scenario has a threshold that is not strict.
+   */
   Rest withoutLimited() {
     return without(each -> each.allowsErrors() || !(each.namesStep() || each.isStrict()));
   }
 
-  /** Tells whether a limit speaks of failed iterations, or allows the errors that end them. */
+  /** Tells whether a threshold speaks of failed iterations, or allows the errors that end them. */
   boolean speakOfIterations() {
     return limits.stream()
         .anyMatch(it -> it.allowsErrors() || it.of().scope() == Selector.Scope.ITERATIONS);
@@ -165,7 +172,10 @@ final class ErrorLimits {
     return requests().filter(this::isSurprise).map(Stats::name).collect(toSet());
   }
 
-  /** Tells whether a request has a limit, and failed more often than any of its limits allows. */
+  /**
+   * Tells whether a request has a threshold, and failed more often than any of its thresholds
+   * allows.
+   */
   boolean isSurprise(Stats request) {
     return request.failed() >= Measurements.MIN_CASES
         && covering(request.name()).mapToDouble(Limit::acceptedShare).max().stream()

@@ -98,8 +98,7 @@ public final class ThresholdParts {
   }
 
   /**
-   * Returns the parts that failed with their thresholds, as {@link Analysis.Run#failed} defines
-   * them.
+   * Returns the parts that failed with their limits, as {@link Analysis.Run#failed} defines them.
    */
   public Map<Selector, Double> failed(List<ThresholdResult> results) {
     Map<Selector, Double> limits = new LinkedHashMap<>();

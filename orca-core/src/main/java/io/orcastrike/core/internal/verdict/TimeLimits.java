@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What the plan's limits on time say about a step that became slower. */
+/** What the plan's thresholds on time say about a step that became slower. */
 record TimeLimits(Measurements run, Step step, Slowdown slowdown) {
   /**
-   * Tells whether a limit judges the slowed calls. A percentile of the whole run does not: users
-   * make most of their calls while the service is fast.
+   * Tells whether a threshold judges the slowed calls. A percentile of the whole run does not:
+   * users make most of their calls while the service is fast.
    */
   boolean replaceDefault() {
     return accept() || covering().anyMatch(it -> Selection.hasPeriod(it) || it.over().isPresent());
@@ -38,8 +38,8 @@ record TimeLimits(Measurements run, Step step, Slowdown slowdown) {
   }
 
   /**
-   * Tells whether a group spends most of its time in requests that have a limit, and so are judged
-   * by themselves. A poll also waits between its requests.
+   * Tells whether a group spends most of its time in requests that have a threshold, and so are
+   * judged by themselves. A poll also waits between its requests.
    */
   private boolean isSumOfLimitedRequests() {
     List<Stats> groups =

@@ -60,7 +60,7 @@ public final class LiveBlock {
     lines.add(block.activity());
     lines.add(block.times());
     lines.add(block.failed());
-    lines.addAll(block.limits());
+    lines.addAll(block.thresholds());
     lines.add(block.slowest());
     lines.add(block.drones());
     lines.addAll(block.wrapped("", String.join("; ", progress.invalid()), TextStyle.BAD));
@@ -217,8 +217,8 @@ public final class LiveBlock {
     return line.toString();
   }
 
-  /** One line for each limit that failed, or else for each of the author's that has data. */
-  private List<String> limits() {
+  /** One line for each threshold that failed, or else for each of the author's that has data. */
+  private List<String> thresholds() {
     List<ThresholdResult> own =
         progress.thresholds().stream().filter(each -> each.origin() == Origin.PLAN).toList();
     List<ThresholdResult> shown = now.failedThresholds();
@@ -227,13 +227,13 @@ public final class LiveBlock {
     }
     if (shown.isEmpty()) {
       String when = progress.isWarmingUp() ? "judged after the warm-up" : "no data yet";
-      return own.isEmpty() ? List.of() : List.of(line("limits").add(when).toString());
+      return own.isEmpty() ? List.of() : List.of(line("threshold").add(when).toString());
     }
     List<String> lines = new ArrayList<>();
     int count = Math.min(shown.size(), MAX_LIMIT_LINES);
     for (int i = 0; i < count; i++) {
       int others = i == count - 1 ? shown.size() - count : 0;
-      lines.add(limit(line(i == 0 ? "limits" : ""), shown.get(i), others));
+      lines.add(limit(line(i == 0 ? "threshold" : ""), shown.get(i), others));
     }
     return lines;
   }

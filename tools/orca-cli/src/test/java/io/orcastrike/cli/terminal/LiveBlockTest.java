@@ -106,7 +106,7 @@ class LiveBlockTest {
             "now       412 users   1,000 requests/s in the last 10 s  ██████████",
             "times     last 10 s: median 2.50 ms   p95 4.75 ms   max 5.00 ms",
             "failed    last 10 s: none",
-            "limits    judged after the warm-up",
+            "threshold judged after the warm-up",
             "drones    2 working, using up to 61% CPU");
   }
 
@@ -117,10 +117,10 @@ class LiveBlockTest {
         ProgressData.toBuilder(failing).thresholds(failing.thresholds().subList(0, 1)).build();
 
     assertThat(LiveBlock.lines(Examples.INFO, failing, UNICODE, 80))
-        .contains("limits    ✗ p99.9 of all requests  212 ms overall  limit 200 ms  since 00:41")
+        .contains("threshold ✗ p99.9 of all requests  212 ms overall  limit 200 ms  since 00:41")
         .noneMatch(line -> line.contains("✓"));
     assertThat(LiveBlock.lines(Examples.INFO, passing, UNICODE, 80))
-        .contains("limits    ✓ p99 of all requests  96 ms overall  limit 250 ms");
+        .contains("threshold ✓ p99 of all requests  96 ms overall  limit 250 ms");
   }
 
   @Test
@@ -135,7 +135,8 @@ class LiveBlockTest {
   void shortensTheNameOfALimitRatherThanItsFigures() {
     assertThat(LiveBlock.lines(Examples.INFO, Examples.progress(), UNICODE, 58))
         .anyMatch(
-            line -> line.matches("limits +✗ p99.9 of .*\\.\\.\\.  212 ms overall  limit 200 ms"));
+            line ->
+                line.matches("threshold +✗ p99.9 of .*\\.\\.\\.  212 ms overall  limit 200 ms"));
   }
 
   @Test

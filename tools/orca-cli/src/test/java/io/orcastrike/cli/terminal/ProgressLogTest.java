@@ -25,7 +25,7 @@ class ProgressLogTest {
     assertThat(line(Examples.progress()))
         .isEqualTo(
             "t=72s planned=2000/s started=920/s last=10s requests=1000/s failed=0% median=2.50ms"
-                + " p95=4.75ms p99=4.95ms failed_limits=1");
+                + " p95=4.75ms p99=4.95ms failed_thresholds=1");
   }
 
   @Test
@@ -33,13 +33,13 @@ class ProgressLogTest {
     assertThat(line(Examples.withoutSuccesses(5, 1_000)))
         .contains(" last=10s requests=1000/s failed=50% median=", " failed_iterations=5000 ");
     assertThat(line(Examples.withoutSuccesses(10, 7)))
-        .endsWith(" last=10s requests=7/s failed=100% failed_iterations=70 failed_limits=1");
+        .endsWith(" last=10s requests=7/s failed=100% failed_iterations=70 failed_thresholds=1");
   }
 
   @Test
   void showsNoEarlierTimesWhileRequestsHang() {
     assertThat(line(Examples.withoutSuccesses(10, 0)))
-        .endsWith(" last=10s requests=0/s failed=- failed_limits=1");
+        .endsWith(" last=10s requests=0/s failed=- failed_thresholds=1");
   }
 
   @Test
@@ -58,7 +58,7 @@ class ProgressLogTest {
     assertThat(line(Examples.warmingUp()))
         .startsWith(
             "t=10s state=warm-up users=412 last=10s requests=1000/s failed=0% median=2.50ms ")
-        .doesNotContain("limits", "drones");
+        .doesNotContain("thresholds", "drones");
   }
 
   @Test
@@ -195,7 +195,7 @@ class ProgressLogTest {
                 new DroneStatusData("d2", true, true, 0, first.health(), OptionalLong.of(0))));
 
     assertThat(line(progress))
-        .startsWith("t=10s planned=- started=- requests=- failed=- failed_limits=")
+        .startsWith("t=10s planned=- started=- requests=- failed=- failed_thresholds=")
         .endsWith(" late_drones=1 note=\"no current data\"");
     assertThat(
             LiveBlock.lines(

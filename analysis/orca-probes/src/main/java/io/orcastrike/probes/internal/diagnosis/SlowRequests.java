@@ -37,7 +37,9 @@ record SlowRequests(SlowSeconds seconds) {
     return parts.isEmpty() ? List.of(Selector.ALL) : parts;
   }
 
-  /** Returns how many of the requests that broke their limit were in flight in the slow seconds. */
+  /**
+   * Returns how many of the requests that broke their threshold were in flight in the slow seconds.
+   */
   double waitingInFailed() {
     return waitingInFailed(seconds.slow());
   }
@@ -47,7 +49,9 @@ record SlowRequests(SlowSeconds seconds) {
     return Math.min(sum, mean(some, Second::waiting));
   }
 
-  /** Returns how many of the requests that broke no limit were in flight in the slow seconds. */
+  /**
+   * Returns how many of the requests that broke no threshold were in flight in the slow seconds.
+   */
   double waitingInOthers() {
     return waiting() - waitingInFailed();
   }
@@ -67,7 +71,7 @@ record SlowRequests(SlowSeconds seconds) {
    * names of such waits.
    */
   boolean waitedForMessages(Set<String> names) {
-    // A limit without a step covers all names.
+    // A threshold without a step covers all names.
     boolean coversAll = failedParts().stream().anyMatch(part -> part.step().isEmpty());
     Stream<Selector> parts =
         coversAll
@@ -127,7 +131,7 @@ record SlowRequests(SlowSeconds seconds) {
     return Math.max(1, mean(seconds.slow(), ended) / Math.max(1, mean(seconds.fast(), ended)));
   }
 
-  /** Tells whether the slow seconds broke no limit, and made few requests fail. */
+  /** Tells whether the slow seconds broke no threshold, and made few requests fail. */
   boolean wereTolerated() {
     return seconds.failed().isEmpty() && !hasFailures();
   }

@@ -63,11 +63,11 @@ final class ChartMarks {
       return Optional.empty();
     }
     String label = "failed from " + Formats.clock(from.toSeconds());
-    String text = "the limit on %s %s".formatted(limit.description(), label);
+    String text = "the threshold on %s %s".formatted(limit.description(), label);
     return Optional.of(new Mark(from.toSeconds(), ChartColor.ORANGE, text, label));
   }
 
-  /** Returns the marks of everything but limits. */
+  /** Returns the marks of everything but thresholds. */
   static List<Mark> events(RunReport report) {
     List<Mark> marks = events(report.rates(), report.elapsed(), report.losses());
     for (Map.Entry<String, WorkloadResult> each : new TreeMap<>(report.workloads()).entrySet()) {
