@@ -1,5 +1,7 @@
 package io.orcastrike.cli.source;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
 import java.io.File;
@@ -118,7 +120,8 @@ final class MavenModule extends TestProject {
   }
 
   private static boolean lists(Path pom, Path module) throws IOException {
-    Matcher modules = MODULE.matcher(Files.readString(pom));
+    // Unlike readString, this accepts a POM in another encoding.
+    Matcher modules = MODULE.matcher(new String(Files.readAllBytes(pom), UTF_8));
     while (modules.find()) {
       if (pom.resolveSibling(modules.group(1)).normalize().equals(module)) {
         return true;

@@ -1,8 +1,10 @@
 package io.orcastrike.cli.source;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.cli.TestConsole;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,23 +18,34 @@ class MavenModuleTest {
   @Test
   void compilesAgainOnlyAfterDistantParentHasChanged() throws Exception {
     Path parent = Files.writeString(project.resolve("pom.xml"), "<project/>");
-    Path folder = Files.createDirectories(project.resolve("tests/load"));
+    MavenModule module = moduleIn("tests/load");
+
+    module.classPath();
+    module.classPath();
+    assertThat(Files.readAllLines(project.resolve("tests/load/calls"))).hasSize(1);
+
+    Files.writeString(parent, "<project><version>2</version></project>");
+    module.classPath();
+    assertThat(Files.readAllLines(project.resolve("tests/load/calls"))).hasSize(2);
+  }
+
+  @Test
+  void compilesModuleBelowPomInLatin1() throws Exception {
+    Files.writeString(project.resolve("pom.xml"), "<project><!-- Jörg --></project>", ISO_8859_1);
+
+    assertThat(moduleIn("load").classPath())
+        .containsExactly(project.resolve("load/target/classes"));
+  }
+
+  private MavenModule moduleIn(String path) throws IOException {
+    Path folder = project.resolve(path);
+    Files.createDirectories(folder.resolve("target/classes"));
+    Files.createDirectories(folder.resolve("target/orca"));
     Files.writeString(folder.resolve("pom.xml"), "<project/>");
     Path wrapper =
         Files.writeString(
             folder.resolve("mvnw"), "#!/bin/sh\necho >>calls\n: >" + MavenProcess.CLASS_PATH_FILE);
     assertThat(wrapper.toFile().setExecutable(true)).isTrue();
-    Files.createDirectories(folder.resolve("target/classes"));
-    Files.createDirectories(folder.resolve("target/orca"));
-    MavenModule module =
-        new MavenModule(new TestConsole().in(project).console(), folder, List.of());
-
-    module.classPath();
-    module.classPath();
-    assertThat(Files.readAllLines(folder.resolve("calls"))).hasSize(1);
-
-    Files.writeString(parent, "<project><version>2</version></project>");
-    module.classPath();
-    assertThat(Files.readAllLines(folder.resolve("calls"))).hasSize(2);
+    return new MavenModule(new TestConsole().in(project).console(), folder, List.of());
   }
 }
