@@ -41,6 +41,8 @@ module io.orcastrike.core {
       io.orcastrike.spring;
   exports io.orcastrike.core.internal.metrics to
       io.orcastrike.testkit;
+  exports io.orcastrike.core.internal.migration to
+      io.orcastrike.report;
   exports io.orcastrike.core.internal.net to
       io.orcastrike.elasticsearch,
       io.orcastrike.maven,

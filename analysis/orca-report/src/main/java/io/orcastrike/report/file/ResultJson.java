@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.exc.InvalidFormatException;
 import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.api.Experimental;
+import io.orcastrike.core.internal.migration.ResultMigrations;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Conclusion;
@@ -26,7 +27,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -37,14 +37,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by many threads.
  */
 public final class ResultJson {
-  /**
-   * Every release reads the files of all earlier ones. So whoever raises this version must convert
-   * older documents when they are read, here and in a baseline's history.
-   */
-  private static final String SCHEMA = "orca.result/9";
-
-  /** The schemas from before the first release. */
-  private static final Pattern UNRELEASED = Pattern.compile("orca\\.result/[0-8]");
+  private static final String SCHEMA = "orca.result/" + ResultMigrations.RESULT.latest();
 
   private static final String DELIVERIES = "deliveries";
   private static final String BASELINE = "baseline";
@@ -194,7 +187,7 @@ public final class ResultJson {
               .formatted(place(e.getLocation()), firstLine(e.getOriginalMessage()), file),
           e);
     }
-    if (!document.path("schema").asText().equals(SCHEMA)) {
+    if (!ResultMigrations.RESULT.upgrade(document, ResultMigrations.format(document))) {
       throw new IOException(
           "unsupported schema (expected \"%s\", found %s); %s: %s"
               .formatted(
@@ -207,11 +200,11 @@ public final class ResultJson {
   }
 
   private static String whyUnsupported(JsonNode document) {
-    String schema = document.path("schema").asText();
-    if (!schema.startsWith("orca.result/")) {
+    int format = ResultMigrations.format(document);
+    if (format < 0) {
       return "the file is not the result of a run";
     }
-    return UNRELEASED.matcher(schema).matches()
+    return format < ResultMigrations.RESULT.oldest()
         ? "the file is from before Orca's first release, and its figures are not comparable"
         : "the file is from a later release, so upgrade to " + writer(document);
   }

@@ -13,6 +13,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
@@ -21,6 +22,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import io.orcastrike.core.internal.load.PlanOverrides;
+import io.orcastrike.core.internal.migration.JournalMigrations;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.internal.ResultRecords;
@@ -38,9 +40,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes messages as JSON, with distributions in base64. Each message states its {@linkplain
- * Header#VERSION version} and each journal entry its {@linkplain JournalEntry#FORMAT format}, and
- * no others are read. Unknown fields are ignored, and {@linkplain Message optional} ones may be
- * missing.
+ * Header#VERSION version}, and no other is read. Each journal entry states its {@linkplain
+ * JournalEntry#FORMAT format}, and earlier ones are converted. Unknown fields are ignored.
  *
  * <p>Safe for use by many threads.
  */
@@ -229,16 +230,18 @@ public final class Codec {
   /**
    * Reads an entry of a journal.
    *
-   * @throws VersionException if it has another format
+   * @throws VersionException if its format is too old or too new
    * @throws CodecException if the bytes are not an entry of a known type
    */
   public JournalEntry decodeEntry(byte[] bytes) throws CodecException {
     try {
-      VersionedEntry read = JSON.readValue(bytes, VersionedEntry.class);
-      checkEntry(read.version());
-      return read.entry();
+      JsonNode stored = JSON.readTree(bytes);
+      int format = stored.path("version").asInt(JournalEntry.FORMAT);
+      if (!JournalMigrations.ENTRY.upgrade(stored.path("entry"), format)) {
+        throw new VersionException("file format", JournalEntry.FORMAT, format, null);
+      }
+      return JSON.treeToValue(stored, VersionedEntry.class).entry();
     } catch (IOException | RuntimeException e) {
-      checkEntry(part(bytes, "/version", Integer.class));
       throw new CodecException(reason(e), null, e);
     }
   }
@@ -247,12 +250,6 @@ public final class Codec {
   public static String runIdOf(Path result) throws IOException {
     try (InputStream in = Files.newInputStream(result)) {
       return new JsonMapper().reader().at("/info/runId").readTree(in).asText();
-    }
-  }
-
-  private static void checkEntry(@Nullable Integer version) throws VersionException {
-    if (version != null && version != JournalEntry.FORMAT) {
-      throw new VersionException("file format", JournalEntry.FORMAT, version, null);
     }
   }
 

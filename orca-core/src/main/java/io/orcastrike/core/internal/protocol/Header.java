@@ -16,11 +16,10 @@ public record Header(
     int version, String run, String leader, String sender, long number, long sentAt) {
 
   /**
-   * The version of the messages that this code reads and writes. It stays the same when a minor
-   * release adds optional fields. This record and {@link Message.Refuse} stay the same in all
-   * versions, so that a drone can refuse any leader.
+   * The version of the messages that this code reads and writes. This record and {@link
+   * Message.Refuse} stay the same in all versions, so that a drone can refuse any leader.
    */
-  public static final int VERSION = 33;
+  public static final int VERSION = 34;
 
   private static final int MAX_ID_LENGTH = 64;
 

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.protocol;
 
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.migration.JournalMigrations;
 import io.orcastrike.core.internal.probe.ProbeBatch;
 import io.orcastrike.result.Interval;
 import java.util.Map;
@@ -11,8 +12,8 @@ import java.util.Map;
  * <p>Immutable.
  */
 public sealed interface JournalEntry {
-  /** The version of the entries that this code reads and writes, independent of the protocol's. */
-  int FORMAT = 34;
+  /** The version of the entries that this code writes, independent of the protocol's. */
+  int FORMAT = JournalMigrations.ENTRY.latest();
 
   /** The first entry: the run's settings, and how many rows {@code setUp} made for each feeder. */
   record RunStarted(String run, RunSettings settings, Map<String, Integer> rowCounts)

@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A message between leader and drones. Instants are nanoseconds on the leader's wall clock.
  *
- * <p>A field with {@code @JsonSetter(nulls = Nulls.SET)} is optional: it is null if a message lacks
- * it. A minor release may add only such fields, and a patch release none.
+ * <p>Only a field with {@code @JsonSetter(nulls = Nulls.SET)} may be null.
  *
  * <p>Immutable.
  */

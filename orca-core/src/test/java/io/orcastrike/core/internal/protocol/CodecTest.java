@@ -122,24 +122,6 @@ class CodecTest {
     }
   }
 
-  /** A leader of the previous minor release does not send the fields that were added since. */
-  @Test
-  void readsMissingOptionalFieldsAsNull() throws Exception {
-    Set<String> removed = new HashSet<>();
-    for (Message message : Messages.all()) {
-      Envelope envelope = new Envelope(HEADER, message);
-      JsonNode tree = json.readTree(codec.encode(envelope));
-      for (String pointer : MAY_BE_NULL) {
-        if (tree.at(pointer).isNull()) {
-          parent(tree, pointer).remove(name(pointer));
-          removed.add(name(pointer));
-        }
-      }
-      assertThat(codec.decode(json.writeValueAsBytes(tree))).isEqualTo(envelope);
-    }
-    assertThat(removed).contains("go", "droneVersion", "anomaly");
-  }
-
   /** The protocol's version may change while the journal's format stays the same. */
   @Test
   void readsJournalledMessagesOfAnotherProtocol() throws CodecException {

@@ -43,14 +43,13 @@ class PlanDigestTest {
           .verify(Ledger.named("orders").usingUuids(), ofSeconds(5), (run, found) -> {})
           .build();
 
-  /** Released leaders cannot be changed, so neither can these hashes. */
   @Test
-  void isTheSameInEveryRelease() {
+  void changesOnlyWithTheProtocolsVersion() {
     PlanOverrides overrides = new PlanOverrides(1, 1, Optional.empty());
     List<PlanLine> lines = RunPlan.of(PLAN, overrides, getClass().getClassLoader()).canonical();
 
     assertThat(String.join(" ", PlanDigest.of(lines)))
-        .as("a drone with another digest cannot join the leaders of earlier releases")
+        .as("leaders and drones compare these hashes, so a change raises Header.VERSION")
         .isEqualToIgnoringWhitespace(
             """
             011445c949d47c0e 068a2f2bba4ec4f8 30ca902c1e379b07 a126a9744800037e 19cbb1d3f1990082

@@ -91,6 +91,7 @@ final class WireFormat {
   /** Describes what a leader writes to its files. */
   List<String> journal() throws IOException {
     List<String> lines = new ArrayList<>(shape("", JournalEntry.class));
+    lines.add("format: " + JournalEntry.FORMAT);
     lines.addAll(values());
     return lines.stream().sorted().toList();
   }

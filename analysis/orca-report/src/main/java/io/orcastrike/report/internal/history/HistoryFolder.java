@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.orcastrike.core.internal.migration.ResultMigrations;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.result.RunReport;
@@ -88,7 +89,8 @@ public record HistoryFolder(Path path, String suffix) {
     for (Path file : files(suffix)) {
       try (InputStream in = Files.newInputStream(file)) {
         JsonNode record = JSON.readTree(in);
-        boolean isComparable = record.path(SCHEMA).asText().equals(ResultJson.schema());
+        boolean isComparable =
+            ResultMigrations.HISTORY.upgrade(record, ResultMigrations.format(record));
         Optional.ofNullable(isComparable ? JSON.treeToValue(record, RunRecord.class) : null)
             .filter(RunRecord::fitsCharts)
             .ifPresentOrElse(runs::add, () -> unreadable.accept(file));

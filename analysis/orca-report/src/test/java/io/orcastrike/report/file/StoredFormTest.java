@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.orcastrike.api.Cost;
+import io.orcastrike.core.internal.migration.ResultMigrations;
 import io.orcastrike.report.internal.history.RunRecord;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,37 +17,35 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The kinds, fields and constants in results and in a baseline's history keep their names. */
-class StoredNamesTest {
-  /** Not a golden file, so that no tool can update it. */
-  private static final Path FILE = Path.of("src/test/resources/stored-names.txt");
+/** Describes every kind, field, type and constant in results and in a baseline's history. */
+class StoredFormTest {
+  /** {@code EarlierReleasesTest} compares it with its copy in the archive of this format. */
+  private static final Path FILE = Path.of("src/test/resources/forms/result.txt");
 
   private final Set<String> names = new TreeSet<>();
   private final Set<JsonNode> kinds = new HashSet<>();
 
   @Test
-  void keepsEveryStoredName() throws IOException {
+  void describesResultsAndHistories() throws IOException {
     Map.of(
             "result", SchemaTest.resultSchema(),
-            "capacity", SchemaTest.capacitySchema(),
-            "comparison", SchemaTest.comparisonSchema(),
             "history", SchemaOfRecords.of("", "", RunRecord.class, Map.of()))
         .forEach((file, schema) -> addNames(file, schema, schema, List.of()));
     Stream.of(Cost.values()).forEach(cost -> names.add("result.costs[].name = " + cost.id()));
-    List<String> frozen = Files.readAllLines(FILE);
+    names.add("format: " + ResultMigrations.RESULT.latest());
+    if ("write".equals(System.getProperty("golden"))) {
+      Files.write(FILE, names);
+    }
 
-    assertThat(frozen.stream().filter(name -> !names.contains(name)))
-        .as("users' files have these names: restore them, and remove no line from %s", FILE)
-        .isEmpty();
-    frozen.forEach(names::remove);
     assertThat(names)
-        .withFailMessage("add these new names to %s:%n%s", FILE, String.join("\n", names))
-        .isEmpty();
+        .as("results have changed: see \"Stored forms\" in RELEASING.md")
+        .hasSameElementsAs(Files.readAllLines(FILE));
+    assertThat(ResultMigrations.HISTORY.latest()).isEqualTo(ResultMigrations.RESULT.latest());
   }
 
   /**
    * Adds a line for each name within a type, such as {@code result.verdict = PASSED}. The lines of
-   * a kind begin with its name, wherever it occurs: {@code (Stall).lengthSeconds}.
+   * a kind begin with its name, wherever it occurs: {@code (Stall).lengthSeconds: number}.
    *
    * @param outer the references that led to the type, which may contain itself
    */
@@ -65,12 +64,17 @@ class StoredNamesTest {
       }
     }
     for (Map.Entry<String, JsonNode> field : type.path("properties").properties()) {
-      names.add(path + "." + field.getKey());
       addNames(path + "." + field.getKey(), field.getValue(), schema, outer);
     }
     Stream.of("items", "additionalProperties")
         .filter(type::has)
         .forEach(elements -> addNames(path + "[]", type.get(elements), schema, outer));
+    if (type.has("type")) {
+      names.add(path + ": " + type.get("type").toString().replace("\"", ""));
+    }
+    if (type.has("const") && path.startsWith("(")) {
+      names.add(path);
+    }
     type.path("enum").forEach(constant -> names.add(path + " = " + constant.asText()));
   }
 }

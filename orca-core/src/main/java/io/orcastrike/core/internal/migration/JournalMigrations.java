@@ -1,0 +1,24 @@
+package io.orcastrike.core.internal.migration;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+
+/** Converts the entries of journals and interval files. An entry's {@code type} tells its kind. */
+public final class JournalMigrations {
+  public static final Migrations ENTRY =
+      new Migrations(33, List.of(JournalMigrations::to34, JournalMigrations::to35));
+
+  private JournalMigrations() {}
+
+  /** A drone did not yet report a standstill of its process. */
+  private static void to34(ObjectNode entry) {
+    for (JsonNode snapshot : List.of(entry.at("/envelope/message/snapshot"), entry.path("part"))) {
+      if (snapshot.path("drone") instanceof ObjectNode drone) {
+        drone.put("standstillMicros", 0);
+      }
+    }
+  }
+
+  private static void to35(ObjectNode entry) {}
+}

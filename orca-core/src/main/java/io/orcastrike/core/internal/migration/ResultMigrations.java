@@ -1,0 +1,45 @@
+package io.orcastrike.core.internal.migration;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Converts results, which are also the runs of a baseline, and the records of a history. Both have
+ * the same number, because the result defines a record's figures.
+ */
+public final class ResultMigrations {
+  public static final Migrations RESULT = new Migrations(9, List.of(ResultMigrations::to10));
+
+  public static final Migrations HISTORY = new Migrations(9, List.of(record -> {}));
+
+  private static final Pattern SCHEMA = Pattern.compile("orca\\.result/(\\d{1,9})");
+
+  private ResultMigrations() {}
+
+  /** Returns the number of the format that a result or a record states, or -1 if it states none. */
+  public static int format(JsonNode document) {
+    Matcher schema = SCHEMA.matcher(document.path("schema").asText());
+    return schema.matches() ? Integer.parseInt(schema.group(1)) : -1;
+  }
+
+  /** Format 9 had several forms, so each step first looks for what it converts. */
+  private static void to10(ObjectNode result) {
+    reportTo10(result);
+    if (result.at("/baseline/reference") instanceof ObjectNode reference) {
+      reportTo10(reference);
+    }
+    if (result.at("/baseline/comparison") instanceof ObjectNode comparison) {
+      comparisonTo10(comparison);
+    }
+  }
+
+  private static void reportTo10(ObjectNode report) {}
+
+  private static void comparisonTo10(ObjectNode comparison) {
+    // A comparison without this field never excused a slower run.
+    comparison.putIfAbsent("slowerOnBusierMachine", comparison.booleanNode(false));
+  }
+}
