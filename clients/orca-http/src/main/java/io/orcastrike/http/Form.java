@@ -3,9 +3,9 @@ package io.orcastrike.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.orcastrike.api.internal.CheckReturnValue;
-import io.orcastrike.http.internal.encoding.FormEncoding;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.encoding.ValueText;
 import io.orcastrike.http.internal.html.HtmlForm;
 import io.orcastrike.http.internal.html.HtmlForm.Button;
 import io.orcastrike.http.internal.html.HtmlForm.Entry;
@@ -14,6 +14,7 @@ import io.orcastrike.http.internal.html.PageContext;
 import io.orcastrike.http.internal.html.WebCharsets;
 import java.net.URLEncoder;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -64,16 +65,20 @@ public final class Form {
    * it is ticked and the others stay as they are. If a submit button has the name, it is pressed. A
    * hidden field that shares its name with a visible one, such as a checkbox, is still sent.
    *
+   * @param value taken as by {@link HttpCall#query}. A collection replaces all values of the field,
+   *     so it also unticks the checkboxes that it does not name
    * @throws NoSuchElementException if the page has no such field; lists the available fields
    */
   @CheckReturnValue
   public Form with(String name, Object value) {
-    String text = FormEncoding.text(value);
-    for (Entry box : html.checkboxes()) {
-      if (box.name().equals(name) && box.value().equals(text)) {
-        Stream<Field> others = fields.stream().filter(each -> !each.entry().equals(box));
-        return new Form(html, pressed, Stream.concat(Stream.of(new Field(box)), others));
-      }
+    if (ValueText.unwrap(value) instanceof Collection<?> values) {
+      return withOnly(name, ValueText.each(values, name));
+    }
+    String text = ValueText.of(value, name);
+    Entry box = checkbox(name, text);
+    if (box != null) {
+      Stream<Field> others = fields.stream().filter(each -> !each.entry().equals(box));
+      return new Form(html, pressed, Stream.concat(Stream.of(new Field(box)), others));
     }
     Optional<Button> button = button(each -> each.name().equals(name) && each.value().equals(text));
     if (button.isEmpty() && !html.places().containsKey(name)) {
@@ -83,6 +88,24 @@ public final class Form {
     Form form =
         button.filter(each -> !each.equals(pressed) || !has(name)).map(this::press).orElse(this);
     return form.set(name, text);
+  }
+
+  private Form withOnly(String name, List<String> values) {
+    Form form = without(name);
+    for (int i = 0; i < values.size(); i++) {
+      String text = values.get(i);
+      form = i == 0 || checkbox(name, text) != null ? form.with(name, text) : form.add(name, text);
+    }
+    return form;
+  }
+
+  private @Nullable Entry checkbox(String name, String value) {
+    for (Entry box : html.checkboxes()) {
+      if (box.name().equals(name) && box.value().equals(value)) {
+        return box;
+      }
+    }
+    return null;
   }
 
   /**
@@ -111,6 +134,8 @@ public final class Form {
   /**
    * Returns a copy with an extra field, such as one that a script would add, or a further chosen
    * option. It follows the fields of the same name, or else comes last.
+   *
+   * @param value taken as by {@link HttpCall#query}
    */
   @CheckReturnValue
   public Form add(String name, Object value) {
@@ -121,8 +146,10 @@ public final class Form {
             .mapToInt(Entry::place)
             .max()
             .orElse(LAST);
-    Field extra = new Field(new Entry(place, name, FormEncoding.text(value), Kind.FIELD));
-    return new Form(html, pressed, Stream.concat(fields.stream(), Stream.of(extra)));
+    Stream<Field> extra =
+        ValueText.each(value, name).stream()
+            .map(text -> new Field(new Entry(place, name, text, Kind.FIELD)));
+    return new Form(html, pressed, Stream.concat(fields.stream(), extra));
   }
 
   /**

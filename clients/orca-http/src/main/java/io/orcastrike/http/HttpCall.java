@@ -18,6 +18,7 @@ import io.orcastrike.http.internal.encoding.FormEncoding;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.PercentEncoding;
 import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.encoding.ValueText;
 import io.orcastrike.http.internal.exchange.CallBody;
 import io.orcastrike.http.internal.exchange.DecodedBody;
 import io.orcastrike.http.internal.exchange.DefaultHeaders;
@@ -143,22 +144,26 @@ public final class HttpCall {
   }
 
   /**
-   * Adds a query parameter, percent-encoded.
+   * Adds a query parameter, percent-encoded. An {@code Optional} gives its value, and a collection
+   * repeats the name for each element.
    *
    * <p>An {@link AccessToken} comes last in the query, and renews itself as in {@link
    * #bearer(AccessToken)}. It is left out of the {@code Referer}, and a redirect that would take it
    * to another origin fails the call.
+   *
+   * @throws IllegalArgumentException if the value is null, an empty {@code Optional} or a map
+   * @throws UsageException if its type has no text of its own, as an array, a row or a response
    */
   public HttpCall query(String name, Object value) {
     if (value instanceof AccessToken token) {
       tokens = plus(tokens, new TokenUse.InQuery(token.source(), name));
       return this;
     }
-    StringBuilder fields =
-        query == null || query.isEmpty() ? new StringBuilder() : query.append('&');
-    PercentEncoding.append(fields, name);
-    PercentEncoding.append(fields.append('='), FormEncoding.text(value));
-    query = fields;
+    for (String text : ValueText.each(value, name)) {
+      query = query == null || query.isEmpty() ? new StringBuilder() : query.append('&');
+      PercentEncoding.append(query, name);
+      PercentEncoding.append(query.append('='), text);
+    }
     return this;
   }
 
@@ -172,12 +177,12 @@ public final class HttpCall {
     return this;
   }
 
-  /** Sends a form, given as alternating names and values. */
+  /** Sends a form, given as alternating names and values. Values are taken as by {@link #query}. */
   public HttpCall form(Object... namesAndValues) {
     return body(FormEncoding.of(namesAndValues), FormEncoding.TYPE);
   }
 
-  /** Sends a form. */
+  /** Sends a form. Values are taken as by {@link #query}. */
   public HttpCall form(Map<String, ?> fields) {
     return body(FormEncoding.of(fields), FormEncoding.TYPE);
   }
@@ -471,6 +476,7 @@ public final class HttpCall {
    *     before every path. Each {@code {placeholder}} is replaced by a percent-encoded value. Other
    *     braces, such as those of JSON, are encoded and sent. As in browsers, spaces and other
    *     illegal characters are encoded, and a fragment is not sent
+   * @param values taken as by {@link #query}, except that a collection is refused
    * @throws HttpStatusException if the status is 400 or more and not accepted
    * @throws IOException if there was no response, or none in time
    * @see HttpBuilder#continueOnFailure

@@ -2,8 +2,8 @@ package io.orcastrike.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.orcastrike.http.internal.encoding.FormEncoding;
 import io.orcastrike.http.internal.encoding.HeaderField;
+import io.orcastrike.http.internal.encoding.ValueText;
 import io.orcastrike.http.internal.exchange.BodyFiles;
 import io.orcastrike.http.internal.exchange.CallBody;
 import io.orcastrike.http.internal.html.WebCharsets;
@@ -26,18 +26,21 @@ public final class Part {
   private final String name;
   private final @Nullable String fileName;
   private final @Nullable String type;
-  private final Function<BodyFiles, CallBody> content;
+
+  /** One body, except that a field is sent once for each of its values. */
+  private final Function<BodyFiles, List<CallBody>> content;
+
   private final Charset charset;
 
   private Part(String name, @Nullable String fileName, @Nullable String type, CallBody content) {
-    this(name, fileName, type, files -> content, UTF_8);
+    this(name, fileName, type, files -> List.of(content), UTF_8);
   }
 
   private Part(
       String name,
       @Nullable String fileName,
       @Nullable String type,
-      Function<BodyFiles, CallBody> content,
+      Function<BodyFiles, List<CallBody>> content,
       Charset charset) {
     this.charset = charset;
     this.name = name;
@@ -47,9 +50,13 @@ public final class Part {
     this.content = content;
   }
 
-  /** Returns a field of a form. */
+  /** Returns a field of a form. The value is taken as by {@link HttpCall#query}. */
   public static Part field(String name, Object value) {
-    return encodedField(name, FormEncoding.text(value).getBytes(UTF_8));
+    List<CallBody> values =
+        ValueText.each(value, name).stream()
+            .<CallBody>map(text -> new CallBody.Bytes(text.getBytes(UTF_8)))
+            .toList();
+    return new Part(name, null, null, files -> values, UTF_8);
   }
 
   static Part encodedField(String name, byte[] value) {
@@ -81,7 +88,7 @@ public final class Part {
 
   /** Returns a file part that is sent under another name. */
   public static Part file(String name, String fileName, Path file, String type) {
-    return new Part(name, fileName, type, files -> files.find(file), UTF_8);
+    return new Part(name, fileName, type, files -> List.of(files.find(file)), UTF_8);
   }
 
   /** Returns a file made of bytes. */
@@ -119,9 +126,11 @@ public final class Part {
   static CallBody multipart(String boundary, List<Part> parts, BodyFiles files) {
     List<CallBody> pieces = new ArrayList<>();
     for (Part part : parts) {
-      pieces.add(new CallBody.Bytes(part.head(boundary)));
-      pieces.add(part.content.apply(files));
-      pieces.add(LINE_END);
+      for (CallBody content : part.content.apply(files)) {
+        pieces.add(new CallBody.Bytes(part.head(boundary)));
+        pieces.add(content);
+        pieces.add(LINE_END);
+      }
     }
     pieces.add(new CallBody.Bytes(("--" + boundary + "--\r\n").getBytes(UTF_8)));
     return new CallBody.Multipart(pieces);

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.html.HtmlDocument;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests the API for forms. {@link ChromiumFormsTest} covers what pages can do. */
@@ -79,6 +80,23 @@ class FormTest {
     assertThat(form.without("ok").without("t").urlEncoded()).isEqualTo("ok=0");
     assertThatThrownBy(() -> form.without("nope"))
         .hasMessage("form has no field \"nope\" (fields: ok, t)");
+  }
+
+  @Test
+  void givesAFieldExactlyTheValuesOfACollection() {
+    Form form =
+        form(
+            """
+            <form><input type=hidden name=t><input type=checkbox name=t value=w>
+            <input type=checkbox name=t value=x checked><input type=checkbox name=t value=y>
+            <select name=s multiple><option selected>a<option>b<option>c</select><input name=z>
+            """);
+
+    assertThat(form.with("t", List.of("y", "w")).urlEncoded()).isEqualTo("t=&t=w&t=y&s=a&z=");
+    assertThat(form.with("s", List.of("b", "c")).urlEncoded()).isEqualTo("t=&t=x&s=b&s=c&z=");
+    assertThat(form.add("s", List.of("b", "c")).urlEncoded()).isEqualTo("t=&t=x&s=a&s=b&s=c&z=");
+    assertThat(form.with("t", List.of()).with("z", Optional.of(7)).urlEncoded())
+        .isEqualTo("t=&s=a&z=7");
   }
 
   @Test

@@ -83,6 +83,37 @@ class HttpRunTest {
 
   @Test
   @Tag("slow")
+  void endsTheRunIfAValueIsMissingFromTheStart() throws Exception {
+    serve("/orders", 200, "{}");
+
+    RunReport report = run(iterations(40).users(1), this::orderAndLook);
+
+    assertThat(report.verdict()).isEqualTo(Verdict.USAGE);
+    assertThat(report.reasons().getFirst()).contains("an empty Optional", "/items/{id}", "orElse");
+  }
+
+  @Test
+  @Tag("slow")
+  void passesIfTheServiceOmitsAValueOnce() throws Exception {
+    AtomicLong orders = new AtomicLong();
+    target.on(
+        "/orders",
+        each -> Target.answer(each, 200, orders.incrementAndGet() == 5 ? "{}" : "{\"id\": 7}"));
+
+    RunReport report = run(iterations(40).users(1), this::orderAndLook);
+
+    assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
+    assertThat(report.iterationTotals().failed()).isOne();
+    assertThat(target.asked()).map(Target.Asked::path).containsOnly("/orders", "/items/7");
+  }
+
+  private void orderAndLook(Iteration it) throws Exception {
+    HttpUser user = http.user(it);
+    user.get("/items/{id}", user.post("/orders").json("/id"));
+  }
+
+  @Test
+  @Tag("slow")
   void tellsApartTheMarksOfUsersWithTheSameNumberInTwoWorkloads() throws Exception {
     target.on("/first", exchange -> Target.answer(exchange, 200, target.asked().getFirst().path()));
     class Load implements LoadTest {

@@ -9,6 +9,7 @@ import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -110,9 +111,22 @@ class TemplatesTest {
     assertThatThrownBy(() -> sent("[%d]", "seven"))
         .isExactlyInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("value 1 of the JSON template is not a number");
+  }
+
+  @Test
+  void sendsAMissingValueOnlyAsJsonNull() throws Exception {
+    assertThat(
+            sent(
+                "[%s, %s, \"%s\", %d]", null, Optional.empty(), Optional.of("a"), Optional.of("7")))
+        .isEqualTo("[null, null, \"a\", 7]");
     assertThatThrownBy(() -> sent("[%s, \"%s\"]", null, null))
-        .isExactlyInstanceOf(IllegalArgumentException.class)
+        .isInstanceOf(InvalidArgumentException.class)
         .hasMessageContaining("value 2 of the JSON template is null");
+    for (String template : List.of("[\"c-%s\"]", "[%d]")) {
+      assertThatThrownBy(() -> sent(template, Optional.empty()))
+          .isInstanceOf(InvalidArgumentException.class)
+          .hasMessageContaining("value 1 of the JSON template is an empty Optional");
+    }
   }
 
   @Test

@@ -1,9 +1,9 @@
 package io.orcastrike.api.internal;
 
 /**
- * Thrown for an argument that no response could make right, such as a malformed selector. It ends
- * the run as a mistake in the test, unless an iteration of the scenario has succeeded: then the
- * argument probably came from one row or response, and only that iteration fails.
+ * Thrown for an argument that cannot be used, such as a malformed selector or a missing value. It
+ * ends the run as a mistake in the test, unless an iteration of the scenario has succeeded: then
+ * the argument probably came from one row or response, and only that iteration fails.
  *
  * <p>It takes no cause, because errors are grouped by the type of their root cause.
  */

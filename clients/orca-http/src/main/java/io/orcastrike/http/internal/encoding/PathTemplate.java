@@ -27,6 +27,9 @@ public final class PathTemplate {
 
   private final String text;
 
+  /** For messages, since the query may hold a secret. */
+  private final String withoutQuery;
+
   /** The text around the placeholders; one more entry than there are placeholders. */
   private final List<String> literals;
 
@@ -34,9 +37,10 @@ public final class PathTemplate {
 
   private PathTemplate(String text) {
     this.text = text;
+    this.withoutQuery = RequestAddress.withoutQuery(text);
     this.literals = Stream.of(PLACEHOLDER.split(text, -1)).map(PathTemplate::encoded).toList();
     this.needsValues =
-        PLACEHOLDER.matcher(RequestAddress.withoutQuery(text)).find()
+        PLACEHOLDER.matcher(withoutQuery).find()
             || PLACEHOLDER
                 .matcher(text)
                 .results()
@@ -108,7 +112,7 @@ public final class PathTemplate {
     }
     StringBuilder path = new StringBuilder(text.length() + 16).append(literals.get(0));
     for (int i = 0; i < values.length; i++) {
-      PercentEncoding.append(path, FormEncoding.text(values[i]));
+      PercentEncoding.append(path, ValueText.of(values[i], withoutQuery));
       path.append(literals.get(i + 1));
     }
     return path.toString();

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.internal.InvalidArgumentException;
 import io.orcastrike.http.internal.encoding.HeaderField;
+import io.orcastrike.http.internal.encoding.ValueText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -94,6 +95,11 @@ public final class JsonTemplate {
 
   private static String write(
       @Nullable Object value, int position, Placeholder placeholder, Json.Mapper mapper) {
+    if ((placeholder.isQuoted() || placeholder.isNumber()) && ValueText.unwrap(value) == null) {
+      throw new InvalidArgumentException(
+          "value %s of the JSON template is %s; to send null, write %%s without quotes"
+              .formatted(position, value == null ? "null" : "an empty Optional"));
+    }
     String json = new String(Json.of(value, mapper), UTF_8);
     String unquoted = json.startsWith("\"") ? json.substring(1, json.length() - 1) : null;
     if (placeholder.isNumber()) {
@@ -107,11 +113,6 @@ public final class JsonTemplate {
     }
     if (!placeholder.isQuoted()) {
       return json;
-    }
-    if (value == null) {
-      throw new IllegalArgumentException(
-          "value %s of the JSON template is null; to send null, remove the quotes around its %%s"
-              .formatted(position));
     }
     return unquoted == null ? write(json, position, placeholder, mapper) : unquoted;
   }

@@ -1,0 +1,168 @@
+package io.orcastrike.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import io.orcastrike.api.Row;
+import io.orcastrike.api.UsageException;
+import io.orcastrike.api.internal.InvalidArgumentException;
+import io.orcastrike.testkit.FakeIteration;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What a server receives for a value in a path, a query or a form. */
+@Timeout(30)
+class RequestValuesTest {
+  private final Target target;
+  private final Http http;
+  private final FakeIteration it = new FakeIteration();
+  private final HttpUser user;
+  private final Form form =
+      FormTest.page("<form><input name=id>".getBytes(StandardCharsets.UTF_8), "http://shop.test/")
+          .form("form");
+
+  record Order(int id) {}
+
+  record Sku(int number) {
+    @Override
+    public String toString() {
+      return "sku-" + number;
+    }
+  }
+
+  RequestValuesTest() throws IOException {
+    target = new Target();
+    http = Protocol.to(target.url()).sharedConnections(1).open();
+    user = http.user(it);
+  }
+
+  @AfterEach
+  void close() {
+    http.close();
+    it.close();
+    target.close();
+  }
+
+  static Stream<Arguments> values() {
+    return Stream.of(
+        arguments(Optional.of("7"), "7"),
+        arguments(Optional.of(Optional.of(7)), "7"),
+        arguments(OptionalInt.of(7), "7"),
+        arguments(OptionalLong.of(7), "7"),
+        arguments(OptionalDouble.of(7.5), "7.5"),
+        arguments("null", "null"),
+        arguments(LocalDate.of(2027, 1, 2), "2027-01-02"),
+        arguments(Path.of("a.txt"), "a.txt"),
+        arguments(new Sku(7), "sku-7"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("values")
+  void sendsTheSameTextInEveryPlace(Object value, String text) throws Exception {
+    user.request().query("id", value).form("id", value).post("/orders/{id}", value);
+    assertThat(target.last().path()).isEqualTo("/orders/" + text + "?id=" + text);
+    assertThat(target.last().body()).isEqualTo("id=" + text);
+
+    user.request().multipart(Part.field("id", value)).post("/");
+    assertThat(target.last().body()).contains("name=\"id\"\r\n\r\n" + text + "\r\n");
+    assertThat(form.with("id", value).add("id", value).urlEncoded())
+        .isEqualTo("id=" + text + "&id=" + text);
+  }
+
+  @Test
+  void repeatsTheNameForEachElementOfACollection() throws Exception {
+    List<Object> toppings = List.of("red onion", Optional.of("ham"));
+
+    user.request().query("t", toppings).form(Map.of("t", Optional.of(toppings))).post("/");
+    assertThat(target.last().path()).isEqualTo("/?t=red%20onion&t=ham");
+    assertThat(target.last().body()).isEqualTo("t=red+onion&t=ham");
+
+    user.request().multipart(Part.field("t", toppings)).post("/");
+    assertThat(target.last().body())
+        .containsSubsequence("name=\"t\"\r\n\r\nred onion\r\n", "name=\"t\"\r\n\r\nham\r\n");
+  }
+
+  @Test
+  void sendsNoFieldForAnEmptyCollection() throws Exception {
+    user.request().query("t", List.of()).form("t", List.of(), "size", 3).post("/pizza");
+
+    assertThat(target.last().path()).isEqualTo("/pizza");
+    assertThat(target.last().body()).isEqualTo("size=3");
+  }
+
+  static Stream<Arguments> mistakes() {
+    Class<?> maybeData = InvalidArgumentException.class;
+    return Stream.of(
+        arguments(null, maybeData, "null", "check the value first"),
+        arguments(Optional.empty(), maybeData, "an empty Optional", "orElse"),
+        arguments(OptionalInt.empty(), maybeData, "an empty Optional", "orElse"),
+        arguments(Map.of("a", "hush"), maybeData, "a map", "json(map)"),
+        arguments(List.of(List.of("hush")), maybeData, "a collection", "String.join"),
+        arguments(new Row(Map.of("a", "hush")), UsageException.class, "a row", "row.text"),
+        arguments(new Order(7), UsageException.class, "an object of type Order", "order.id()"),
+        arguments(new int[] {7}, UsageException.class, "an object of type int[]", "its value"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("mistakes")
+  void refusesAValueWithoutTextInEveryPlace(
+      Object value, Class<?> error, String what, String remedy) {
+    List<ThrowingCallable> places =
+        List.of(
+            () -> user.get("/orders/{id}?key=hush", value),
+            () -> user.request().query("id", value).get("/"),
+            () -> user.request().form("id", value).post("/"),
+            () -> user.request().form(Collections.singletonMap("id", value)).post("/"),
+            () -> user.request().multipart(Part.field("id", value)).post("/"),
+            () -> user.submit(form.with("id", value)),
+            () -> user.submit(form.add("id", value)));
+
+    assertThat(places)
+        .allSatisfy(
+            place ->
+                assertThatThrownBy(place)
+                    .isInstanceOf(error)
+                    .hasMessageContainingAll("cannot send " + what + " as text", "id", remedy)
+                    .hasMessageNotContaining("hush"));
+    assertThat(target.asked()).isEmpty();
+  }
+
+  @Test
+  void refusesACollectionOrAResponseInAPathAndNullAmongOtherValues() throws Exception {
+    Response created = user.post("/orders");
+
+    assertThatThrownBy(() -> user.get("/orders/{id}", List.of(7)))
+        .hasMessageStartingWith("cannot send a collection as text in \"/orders/{id}\"");
+    assertThatThrownBy(() -> user.get("/orders/{id}", created)).hasMessageContaining("a response");
+    assertThatThrownBy(() -> user.request().query("id", Arrays.asList(7, null)).get("/"))
+        .hasMessageStartingWith("cannot send null");
+  }
+
+  @Test
+  void keepsNullsMapsAndListsInJson() throws Exception {
+    user.request()
+        .json(Arrays.asList(null, Optional.empty(), Optional.of("7"), Map.of("a", List.of(1))))
+        .post("/");
+
+    assertThat(target.last().body()).isEqualTo("[null,null,\"7\",{\"a\":[1]}]");
+  }
+}
