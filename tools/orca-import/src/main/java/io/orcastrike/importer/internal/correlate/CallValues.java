@@ -2,6 +2,7 @@ package io.orcastrike.importer.internal.correlate;
 
 import static io.orcastrike.importer.internal.code.Expression.text;
 
+import io.orcastrike.api.internal.SecretNames;
 import io.orcastrike.importer.internal.code.Expression;
 import io.orcastrike.importer.internal.code.Expression.Concatenation;
 import io.orcastrike.importer.internal.code.Expression.Local;
@@ -148,7 +149,7 @@ public final class CallValues {
     if (value.matches("|true|false")) {
       return text(value);
     }
-    if (passwords.isPassword(name) && !Secrets.isKeyName(name)) {
+    if (passwords.isPassword(name) && !SecretNames.isKey(name)) {
       return passwords.secret(exchange, field);
     }
     boolean isUser = isLogin && (USER.matcher(name).matches() || passwords.isUserInput(field));
@@ -273,7 +274,7 @@ public final class CallValues {
   /** {@link #choose} does not search a credential for further ones, so this recurses only once. */
   private Optional<Expression> credential(Field field) {
     boolean isCredential =
-        Secrets.isPassword(field.name())
+        SecretNames.isPassword(field.name())
             || Secrets.isKey(field)
             || variables.isSecret(field.value());
     return isCredential

@@ -2,6 +2,7 @@ package io.orcastrike.importer.internal.correlate;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.api.internal.SecretNames;
 import io.orcastrike.importer.internal.code.Expression;
 import io.orcastrike.importer.internal.code.Symbol;
 import io.orcastrike.importer.internal.read.Exchange;
@@ -47,7 +48,7 @@ final class Passwords {
 
   /** Tells whether a field is named like a password, or like a password input of any page. */
   boolean isPassword(String name) {
-    return inputNames.contains(name) || Secrets.isPassword(name);
+    return inputNames.contains(name) || SecretNames.isPassword(name);
   }
 
   /** Tells whether a field stands where a page asks for the user's name, and holds no key. */

@@ -1,5 +1,6 @@
 package io.orcastrike.importer.internal.correlate;
 
+import io.orcastrike.api.internal.SecretNames;
 import io.orcastrike.importer.internal.correlate.Provenance.Found;
 import io.orcastrike.importer.internal.correlate.Provenance.NotFound;
 import io.orcastrike.importer.internal.read.Exchange;
@@ -156,7 +157,7 @@ public record RecordedLink(int page, Exchange from, String href, Exchange reques
   }
 
   private static boolean isNumber(Field field) {
-    return field.value().matches("\\d+") && !Secrets.isKeyName(field.name());
+    return field.value().matches("\\d+") && !SecretNames.isKey(field.name());
   }
 
   /** Any character that has a meaning in a selector or an expression becomes a dot. */

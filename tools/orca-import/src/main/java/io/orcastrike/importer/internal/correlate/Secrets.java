@@ -1,5 +1,6 @@
 package io.orcastrike.importer.internal.correlate;
 
+import io.orcastrike.api.internal.SecretNames;
 import io.orcastrike.importer.internal.read.Field;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,19 +18,8 @@ public final class Secrets {
   private static final int MAX_KEY_LENGTH = 256;
 
   // These match a name as lower-case words, each with a space before it.
-  private static final Pattern PASSWORD =
-      Pattern.compile(".*(passw(or)?[dt]|pass ?phrase|pass ?code|pwd| (pass|pw|pin)\\b).*");
-  private static final Pattern KEY =
-      Pattern.compile(
-          ".*(token|secret|credentials?| auth| authorization| jwt| bearer|sess(ion)? ?id"
-              + "|(api|access|secret|private|app|auth|license|subscription|master) ?key"
-              + "|^ x .* key)( key| value| \\d+)?");
   private static final Pattern MAYBE_KEY =
       Pattern.compile(".*(key| sig|signature|session| sid| app ?id|secret .*|token .*| auth .*)");
-  private static final Pattern ABOUT_A_SECRET =
-      Pattern.compile(
-          " (max|min|num|total) .*|.*(page|next|continuation|sync) token|.*idempotency.*|.*"
-              + " (type|hint|length|count|limit|policy|strength|required|expir\\w+|url|uri|name)");
   private static final Pattern NOT_A_KEY =
       Pattern.compile(
           ".*( u?u?ids?|hash|sha ?\\d*|md ?5|digest|checksum|etag|match|cursor|after|before|nonce"
@@ -77,26 +67,14 @@ public final class Secrets {
 
   private Secrets() {}
 
-  /** Tells whether a field is named like a password. */
-  static boolean isPassword(String name) {
-    String words = words(name);
-    return PASSWORD.matcher(words).matches() && !ABOUT_A_SECRET.matcher(words).matches();
-  }
-
-  /** Tells whether the name alone shows that a value is a key or a token. */
-  static boolean isKeyName(String name) {
-    String words = words(name);
-    return KEY.matcher(words).matches() && !ABOUT_A_SECRET.matcher(words).matches();
-  }
-
   /** Tells whether a value is a key or a token. */
   public static boolean isKey(Field field) {
     String words = words(field.name());
     String value = field.value();
-    if (isKeyName(field.name()) || isKnownKey(value)) {
+    if (SecretNames.isKey(field.name()) || isKnownKey(value)) {
       return true;
     }
-    if (ABOUT_A_SECRET.matcher(words).matches()) {
+    if (SecretNames.isDescription(field.name())) {
       return false;
     }
     return MAYBE_KEY.matcher(words).matches()
@@ -176,7 +154,7 @@ public final class Secrets {
       String name = named.group("login") == null ? named.group("name") : "password";
       Field field = new Field(name, named.group(group));
       at = named.end();
-      if (isPassword(name) || isKey(field)) {
+      if (SecretNames.isPassword(name) || isKey(field)) {
         addTokens(text, from, named.start(group), spans);
         spans.add(new Span(field, named.start(group), named.end(group)));
         from = named.end(group);

@@ -1,0 +1,94 @@
+package io.orcastrike.api.internal;
+
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * The names that say that their value is a secret, such as {@code DB_PASSWORD}, {@code apiKey} or
+ * {@code cvv}. The same list serves parameters, the fields of requests and responses, and the
+ * importer. A name that only describes a secret, such as {@code passwordLength}, is not among them.
+ */
+public final class SecretNames {
+  // In these expressions, _ is an optional separator and ~ is the start or the end of a word.
+  private static final String PASSWORD = "passw(?:or)?[dt]|pass_phrase|pass_code|pwd";
+  private static final String SHORT_PASSWORD = "(?<!by|com)pass|~pw|~pin";
+  private static final String KEY =
+      "token|secret|credentials?|~auth|authorization|jwt|bearer|sess(?:ion)?_id|cookie"
+          + "|(?:api|access|account|app|auth|client|encryption|hmac|license|master|private|refresh"
+          + "|security|session|signing|ssh|subscription)_key|^x-.*-key";
+  private static final String CARD_OR_CODE =
+      "(?:card|~cc)_(?:number|num|no)|(?:credit|debit)_card|card\\]?\\[number|~pan|cv[vc]|~csc"
+          + "|~[th]?otp|(?:card|security|verification|one_time|mfa|2fa|two_factor|sms)_code";
+  private static final String END =
+      "(?:_(?:key|value|code|confirm\\w*|repeat|again|\\d++)){0,3}]?$";
+
+  private static final Pattern PASSWORDS = compile(PASSWORD + "|(?:" + SHORT_PASSWORD + ")" + END);
+  private static final Pattern KEYS = compile("(?:" + KEY + ")" + END);
+  private static final Pattern CARDS_AND_CODES = compile("(?:" + CARD_OR_CODE + ")" + END);
+  private static final Pattern DESCRIPTIONS =
+      compile(
+          "^(?:max|min|num|total)~|(?:page|next|continuation|sync|~per)_token$|idempotency"
+              + "|(?:type|hint|length|size|count|limit|policy|strength|required|enabled|expir\\w+"
+              + "|url|uri|name|file|path|folder|rate|ratio|share|percent|weight|users|rounds"
+              + "|iterations|timeout|ttl|seconds|algorithm|encoder)]?$");
+
+  private SecretNames() {}
+
+  private static Pattern compile(String names) {
+    return Pattern.compile(
+        names
+            .replace("_", "[_. -]?")
+            .replace("~", "(?-i:(?<![A-Za-z])|(?![A-Za-z])|(?<=[a-z])(?=[A-Z]))"),
+        Pattern.CASE_INSENSITIVE);
+  }
+
+  /** Tells whether a name is that of any kind of secret. */
+  public static boolean isSecret(String name) {
+    return isPassword(name) || isKey(name) || isCardOrCode(name);
+  }
+
+  /**
+   * Tells whether a named value is a secret, unlike {@code useToken=true} or {@code auth=basic}.
+   */
+  public static boolean isSecret(String name, String value) {
+    return isSecret(name)
+        && !value.matches("|true|false")
+        && !(name.equalsIgnoreCase("auth") && value.matches("[a-z]{1,8}2?"));
+  }
+
+  /** Tells whether a name is that of a password or a PIN. */
+  public static boolean isPassword(String name) {
+    return PASSWORDS.matcher(name).find() && !isDescription(name);
+  }
+
+  /** Tells whether a name is that of a key, a token or a session. */
+  public static boolean isKey(String name) {
+    return KEYS.matcher(name).find() && !isDescription(name);
+  }
+
+  /** Tells whether a name is that of a card's number or security code, or of a one-time code. */
+  public static boolean isCardOrCode(String name) {
+    return CARDS_AND_CODES.matcher(name).find() && !isDescription(name);
+  }
+
+  /** Tells whether a name is that of a limit, a place or another fact that is never a secret. */
+  public static boolean isDescription(String name) {
+    return DESCRIPTIONS.matcher(name).find();
+  }
+
+  /**
+   * Returns a parameter's value for output: {@code ***} if it is a secret, and otherwise the value
+   * without the {@linkplain Addresses#maskPasswords passwords in its URLs}.
+   */
+  public static String masked(String name, String value) {
+    return isSecret(name, value) ? Tokens.MASK : Addresses.maskPasswords(value);
+  }
+
+  /** Returns parameters for output, sorted by name. Masking them again changes nothing. */
+  public static Map<String, String> masked(Map<String, String> parameters) {
+    Map<String, String> shown = new TreeMap<>(parameters);
+    shown.replaceAll(SecretNames::masked);
+    return shown;
+  }
+}

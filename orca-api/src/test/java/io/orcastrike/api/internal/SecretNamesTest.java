@@ -1,0 +1,46 @@
+package io.orcastrike.api.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class SecretNamesTest {
+  @Test
+  void recognisesSecretsInAnySpelling() {
+    String names =
+        """
+        password db.password DB_PASSWORD PGPASSWORD password2 passwordConfirmation password.admin
+        user[password] passwd pwd dbpass db-pass pw userPin passphrase MINIO_SECRET api-key apiKey
+        APIKEY X-Api-Key clientSecret AWS_SECRET_ACCESS_KEY secret_key accessToken token token2 jwt
+        privateKey signing-key credentials basicAuth Authorization JSESSIONID sessionCookie
+        cardNumber card[number] cc-number creditCard cvv cvv2 card_cvc securityCode otp otpCode TOTP
+        """;
+
+    assertThat(names.split("\\s+")).allMatch(SecretNames::isSecret);
+  }
+
+  @Test
+  void recognisesNamesThatOnlyResembleThem() {
+    String names =
+        """
+        max-tokens maxToken tokens passwordLength passwordlength PASSWORD_MIN_LENGTH password-file
+        wrongPasswordShare passwordResetRate tokenUrl token_type pageToken secretName apiKeyHeader
+        key cacheKey partition-key Idempotency-Key passRate passengers bypass compass spin pinned
+        author oauth authUrl sessions cardType cards japan footprint statusCode zipCode
+        """;
+
+    assertThat(names.split("\\s+")).noneMatch(SecretNames::isSecret);
+  }
+
+  @Test
+  void masksOnlyTheSecretsAmongParameters() {
+    var plain = Map.of("auth", "basic", "useToken", "true", "password", "", "max-tokens", "200");
+    var masked = Map.of("api-key", "***", "auth", "***", "db", "db://***@host");
+
+    assertThat(SecretNames.masked(plain)).isEqualTo(plain);
+    assertThat(SecretNames.masked(Map.of("api-key", "k", "auth", "a:b", "db", "db://a:b@host")))
+        .isEqualTo(masked);
+    assertThat(SecretNames.masked(masked)).isEqualTo(masked);
+  }
+}
