@@ -3,7 +3,7 @@ package io.orcastrike.result;
 import io.orcastrike.api.Experimental;
 
 /**
- * The pass and fail counts of a check, excluding warm-up.
+ * The pass and fail counts of a check. Only those of {@code no leaks} include the warm-up.
  *
  * <p>Immutable.
  *

@@ -60,6 +60,10 @@ public sealed interface Remark {
   @Experimental
   record NothingAcknowledged() implements Remark {}
 
+  /** No response held its user's own mark, so a leak could not have shown either. */
+  @Experimental
+  record NoOwnMark() implements Remark {}
+
   /** A minimum failed in a window of a load that has ramps. */
   @Experimental
   record RampsJudged() implements Remark {}

@@ -271,7 +271,8 @@ public final class HttpBuilder {
    * keeps, whatever the status. It does not search a body that is streamed or discarded.
    *
    * <p>Each response counts in the check {@code no leaks}, and as a hit of the share {@code own
-   * marks seen} if it holds the user's own mark. Give both a threshold. A call for a public page
+   * marks seen} if it holds the user's own mark, also in the warm-up. By default, one leak fails
+   * the run, and a run in which no user saw their own mark does not pass. A call for a public page
    * opts out with {@link HttpCall#withoutClientChecks}. Only a client that is {@linkplain
    * #open(DroneContext) opened on a drone} has marks.
    */

@@ -10,6 +10,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
 import io.orcastrike.api.ArrivalRate.WhenFull;
@@ -17,8 +18,10 @@ import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.LoadTest;
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
+import io.orcastrike.api.RequirementException;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
@@ -31,6 +34,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.testkit.OrcaAssertions;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URLClassLoader;
@@ -183,6 +187,49 @@ class HttpRunTest {
     assertThat(leaked).hasValue(5);
     assertThat(report.checks()).map(CheckResult::failed).containsExactly(leaked.get());
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
+  }
+
+  @Test
+  @Tag("slow")
+  void failsOnOneLeakInTheWarmUpThatTheTestCatches() throws Exception {
+    target.on("/notes", each -> Target.answer(each, 200, each.getRequestURI().getQuery()));
+    class Load implements LoadTest {
+      @Override
+      public Plan plan(Parameters parameters) {
+        return Plan.named("http")
+            .load(
+                "notes",
+                LoadProfile.users(1).hold(Duration.ofSeconds(3)).warmUp(Duration.ofSeconds(2)))
+            .scenario("note", this::note)
+            .threshold(Metric.errorRate().atMost(1))
+            .build();
+      }
+
+      private void note(Iteration it) throws Exception {
+        String bobs = http.user(it).actAs("bob").mark();
+        HttpUser ann = http.user(it).actAs("ann");
+        try {
+          ann.get("/notes?text={mark}", it.number() == 0 ? bobs : ann.mark());
+        } catch (RequirementException e) {
+          it.count("caught", 1);
+        }
+        it.pause(Duration.ofMillis(100));
+      }
+
+      @Override
+      public void prepare(DroneContext drone) {
+        http = Http.to(target.url()).sharedConnections(1).requireNoLeaks().open(drone);
+      }
+    }
+
+    RunReport report = run(Orca.test(Load::new));
+
+    assertThat(report.measured().failed()).isZero();
+    assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(report.loadAnswer().toString())
+        .contains("leaked data", "account \"ann\" got the mark of account \"bob\"");
+    assertThatThrownBy(() -> OrcaAssertions.assertThat(report).works(1))
+        .hasMessageContaining("no data to leak between users");
   }
 
   @ParameterizedTest

@@ -1,6 +1,7 @@
 package io.orcastrike.testkit;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.api.internal.LeakNames;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Fault;
@@ -56,7 +57,7 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
 
   /**
    * Verifies that the load started and ended normally, all data arrived, some iterations or
-   * requests succeeded and few failed. Ignores thresholds and validity.
+   * requests succeeded and few failed. Ignores validity, and all thresholds but those on leaks.
    *
    * @param maxFailures the share, 0 to 1, of iterations that may fail, and likewise of requests
    */
@@ -74,6 +75,11 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
               false;
         };
     rule(ended, "the run to start and finish normally").isComplete();
+    rule(
+        nonNullReport().thresholds().stream()
+            .filter(each -> each.state() == ThresholdResult.State.FAILED)
+            .noneMatch(each -> each.subject().equals(Optional.of(LeakNames.CHECK))),
+        "no data to leak between users");
     IterationTotals totals = nonNullReport().iterationTotals();
     long requests = withWarmUp(Stats::succeeded);
     // An endless loop ends no iteration.

@@ -7,6 +7,7 @@ import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.client.ConnectionRecorder;
+import io.orcastrike.api.internal.LeakNames;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.result.IterationEvent;
 import java.util.Optional;
@@ -73,10 +74,15 @@ final class IterationClient implements ClientIteration {
   @Override
   public void check(String name, boolean passed, boolean withRequest, Supplier<String> note) {
     checkName("check", name);
-    if (!state.hasEnded() && !workload.isWarmingUp()) {
+    if (counts(name)) {
       steps.recorder().check(name, passed, withRequest);
     }
     listener.checked(name, passed, note);
+  }
+
+  /** Tells whether a check or a value is recorded now. A leak counts whenever it is seen. */
+  boolean counts(String name) {
+    return (!state.hasEnded() && !workload.isWarmingUp()) || LeakNames.METRICS.contains(name);
   }
 
   @Override

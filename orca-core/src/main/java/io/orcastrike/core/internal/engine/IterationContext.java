@@ -240,7 +240,7 @@ final class IterationContext implements Iteration {
   }
 
   private void record(IterationEvent.Value event) {
-    if (!state.hasEnded() && !workload.isWarmingUp()) {
+    if (client.counts(event.name())) {
       workload.value(event.name(), event.value(), event.isShare());
     }
     listener.happened(event);

@@ -5,6 +5,7 @@ import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Workload;
+import io.orcastrike.api.internal.LeakNames;
 import io.orcastrike.core.internal.load.Schedule.Timing;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,9 +143,14 @@ public final class RunPlan {
     return schedules;
   }
 
-  /** Returns the names of the steps, checks and custom metrics that thresholds refer to. */
+  /**
+   * Returns the names of the steps, checks and custom metrics that thresholds refer to, including
+   * the default on leaks.
+   */
   public Set<String> thresholdNames() {
-    return subjects(kind -> !isProbed(kind) && kind != Threshold.Kind.LEDGER);
+    Set<String> planned = subjects(kind -> !isProbed(kind) && kind != Threshold.Kind.LEDGER);
+    return Stream.concat(planned.stream(), LeakNames.METRICS.stream())
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   /** Returns the names of the target's metrics and costs that thresholds check. */

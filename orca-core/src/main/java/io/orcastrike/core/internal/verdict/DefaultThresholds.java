@@ -198,7 +198,10 @@ final class DefaultThresholds {
     }
     for (CheckResult check : lag.second().counts().checks()) {
       Metric.WithMinimum rate = Metric.checkRate(check.name());
-      if (check.failed() >= minFailures && watched.add(rate) && !limits(rate::equals)) {
+      if (check.failed() >= minFailures
+          && watched.add(rate)
+          && !limits(rate::equals)
+          && !LeakDefault.judges(check.name(), lag.second())) {
         MetricReader reader = new ShareReader.Checks(check.name(), true);
         inEachTime(rate.atLeast(1 - MAX_ERRORS)).forEach(it -> add(it, reader, Optional.empty()));
       }

@@ -27,6 +27,7 @@ final class RunThresholds {
   private final Slowdowns slowdowns = new Slowdowns();
   private final List<Planned> planned;
   private final DefaultThresholds defaults;
+  private final LeakDefault leaks;
   private final List<LedgerEvaluator> ledgers;
 
   /** The end of the last second of the load in which a request succeeded. */
@@ -45,6 +46,7 @@ final class RunThresholds {
     ThresholdEvaluators all = new ThresholdEvaluators(plan, slowdowns);
     this.planned = all.ofLoad();
     this.defaults = new DefaultThresholds(plan, all);
+    this.leaks = new LeakDefault(plan);
     this.ledgers = all.ofLedgers();
   }
 
@@ -54,6 +56,7 @@ final class RunThresholds {
     defaults.add(periods, lag);
     planned.forEach(each -> each.evaluator().add(periods, lag));
     Second second = lag.second();
+    leaks.add(second);
     if (second.end() <= periods.end() && second.measured().succeeded() > 0) {
       lastSuccess = second.end();
     }
@@ -127,7 +130,9 @@ final class RunThresholds {
         unmet.add(each);
       }
     }
-    for (ThresholdResult each : verified) {
+    List<ThresholdResult> ofData = new ArrayList<>(verified);
+    leaks.breach(run, periods, results).ifPresent(ofData::add);
+    for (ThresholdResult each : ofData) {
       if (isUnwritten(each, run)) {
         omitted.add(each.expression());
       } else {
@@ -148,9 +153,10 @@ final class RunThresholds {
         .toList();
   }
 
-  /** Tells whether a ledger is empty, and a scenario that was left out might have written to it. */
+  /** Tells whether a threshold lacks writes or marks that an omitted scenario might have stored. */
   private static boolean isUnwritten(ThresholdResult result, Measurements run) {
-    return result.remark().orElse(null) instanceof Remark.NothingWritten
+    Remark remark = result.remark().orElse(null);
+    return (remark instanceof Remark.NothingWritten || remark instanceof Remark.NoOwnMark)
         && run.plan().part().omitsLoad();
   }
 

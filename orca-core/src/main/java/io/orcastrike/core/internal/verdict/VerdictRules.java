@@ -81,7 +81,7 @@ final class VerdictRules {
     // The verdict that an early end asks for; PASSED if the run was not ended early.
     Verdict ended = end.ending().map(StopReason::verdict).orElse(PASSED);
     boolean wasStopped = ended != PASSED && ended != FAILED && ended != NOT_COMPLETED;
-    boolean failsEvenIfLate = hasFailed(it -> Verified.decides(it) || failsDespiteLag(it));
+    boolean failsEvenIfLate = hasFailed(it -> isOfData(it) || failsDespiteLag(it));
     boolean brokeThreshold = ended == FAILED || any(State.FAILED) || any(State.NO_DATA);
     boolean lacksData = !end.lost().isEmpty() || any(State.INCONCLUSIVE) || namesHideFailures();
     Stream<Row> table =
@@ -166,6 +166,13 @@ final class VerdictRules {
 
   private IterationTotals totals(Schedule workload) {
     return end.workloads().getOrDefault(workload.name(), IterationTotals.ZERO);
+  }
+
+  /** Tells whether a threshold is on wrong data, which no trouble of the drones can explain. */
+  private static boolean isOfData(ThresholdResult threshold) {
+    return threshold.kind() == Threshold.Kind.LEDGER
+        || threshold.kind() == Threshold.Kind.FINAL_CHECK
+        || ThresholdResults.isOfLeaks(threshold);
   }
 
   /**
@@ -305,7 +312,7 @@ final class VerdictRules {
       }
       thresholds.stream()
           .filter(this::isReason)
-          .sorted(Comparator.comparing(each -> !Verified.decides(each))) // lost writes first
+          .sorted(Comparator.comparing(each -> !isOfData(each))) // lost writes first
           .map(Fault.ThresholdNotPassed::new)
           .forEach(faults::add);
       faults.addAll(invalid);
@@ -337,7 +344,7 @@ final class VerdictRules {
         !threshold.faults().isEmpty()
             && !Inspection.measuresSpeed(threshold.kind())
             && threshold.kind() != Threshold.Kind.INTERRUPTED;
-    return Verified.decides(threshold)
+    return isOfData(threshold)
         || hasErrors
         || (threshold.state() == State.FAILED && failsDespiteLag(threshold))
         || (isValid() && (wasMeasured() || !threshold.faults().isEmpty()));

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.api.Threshold;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.Remark;
@@ -42,12 +41,6 @@ public record Verified(List<LedgerResult> ledgers, List<FinalCheck> finalChecks)
       return (explanation.isEmpty() ? result : result.remark(new Remark.Quoted(explanation)))
           .build();
     }
-  }
-
-  /** Tells whether a threshold is decided after the load, whatever was measured during it. */
-  static boolean decides(ThresholdResult threshold) {
-    return threshold.kind() == Threshold.Kind.LEDGER
-        || threshold.kind() == Threshold.Kind.FINAL_CHECK;
   }
 
   /**

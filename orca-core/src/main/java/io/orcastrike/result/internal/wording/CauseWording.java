@@ -1,5 +1,6 @@
 package io.orcastrike.result.internal.wording;
 
+import io.orcastrike.api.internal.LeakNames;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.ErrorGroup;
@@ -12,6 +13,7 @@ import io.orcastrike.result.RunReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Says why the thresholds of a run failed. */
@@ -68,7 +70,17 @@ public final class CauseWording {
       }
     }
     missingResources().ifPresent(error -> lines.add(Line.text(describe(error))));
+    leak().ifPresent(error -> lines.add(Line.text(describe(error))));
     return lines;
+  }
+
+  /** Returns the commonest leak, also of the warm-up, unless the other errors include one. */
+  private Optional<ErrorGroup> leak() {
+    Predicate<ErrorGroup> isLeak = error -> error.key().type().equals(LeakNames.ERROR_TYPE);
+    return breaches.failed().stream().map(Breach::result).anyMatch(ThresholdResults::isOfLeaks)
+            && symptoms.errors().stream().noneMatch(isLeak)
+        ? report.errors().stream().filter(isLeak).findFirst()
+        : Optional.empty();
   }
 
   /** Returns the commonest error of a page's resources, if the answer mentions their check. */

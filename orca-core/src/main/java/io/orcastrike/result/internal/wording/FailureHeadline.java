@@ -116,6 +116,9 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
   }
 
   private static String verb(Breach breach) {
+    if (ThresholdResults.isOfLeaks(breach.result())) {
+      return "leaked data";
+    }
     return switch (breach.topic()) {
       case ERRORS -> "had errors";
       case SPEED -> "was too slow";

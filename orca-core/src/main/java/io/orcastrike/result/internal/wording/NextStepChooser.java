@@ -8,6 +8,7 @@ import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.ProbeResult;
+import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.Breach.Topic;
@@ -26,6 +27,11 @@ public final class NextStepChooser {
 
   private static final List<Line> RECORD_IT =
       say("make sure that the test or a probe records what this threshold names");
+
+  private static final List<Line> SHOW_MARKS =
+      say(
+          "store user.mark() in each user's private data, and request a page that shows it in"
+              + " full");
 
   private static final List<Line> CHECK_ADDRESS =
       say("check the address in the test, and that the service is running");
@@ -126,6 +132,7 @@ public final class NextStepChooser {
     List<Line> log = steps.readLog(since(wrong));
     List<Line> alsoLog = error.filter(failures::mayBeLogged).isPresent() ? log : List.of();
     return Stream.of(
+            row(worst.result().remark().orElse(null) instanceof Remark.NoOwnMark, SHOW_MARKS),
             row(!worst.hasFailed(), RECORD_IT),
             row(failures.wasUnreachable(), CHECK_ADDRESS),
             coldStart(worst).map(NextSteps::warmUp),

@@ -1,6 +1,7 @@
 package io.orcastrike.result.internal.wording;
 
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.LeakNames;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
@@ -45,6 +46,12 @@ public final class ThresholdResults {
   public static boolean isBeyondBound(ThresholdResult result) {
     return result.observed().stream()
         .anyMatch(it -> !result.comparison().passes(it, result.bound()));
+  }
+
+  /** Tells whether a threshold is on the data that leaks between users. */
+  public static boolean isOfLeaks(ThresholdResult result) {
+    return result.kind() == Threshold.Kind.CHECK_RATE
+        && result.subject().equals(Optional.of(LeakNames.CHECK));
   }
 
   private static boolean isOfTimeouts(ThresholdResult result, Stats run) {

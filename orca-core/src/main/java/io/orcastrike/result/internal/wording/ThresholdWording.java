@@ -125,6 +125,8 @@ public final class ThresholdWording {
           "it is too close to the limit to tell; run longer, or without a warm-up";
       case Remark.NothingWritten it -> "nothing was written; call write(...) in a scenario";
       case Remark.NothingAcknowledged it -> "no write was acknowledged";
+      case Remark.NoOwnMark it ->
+          "no user saw their own mark, so the test could not have noticed a leak";
       case Remark.RampsJudged it ->
           "every window of the load is judged, so leave ramps out with warmUp(...) and until(...)";
       case Remark.UnknownName it -> notRecorded(kind, subject, it);
@@ -209,7 +211,7 @@ public final class ThresholdWording {
 
   /**
    * Returns the threshold that replaces a default. There is none for a final check, and Orca does
-   * not suggest tolerating faulty writes.
+   * not suggest tolerating faulty writes or leaks.
    */
   static Optional<String> replacement(ThresholdResult result) {
     if (result.faults().stream().findFirst().orElse(null) instanceof Fault.Slowdown it
@@ -219,6 +221,7 @@ public final class ThresholdWording {
     }
     return Optional.of(result)
         .filter(it -> it.kind() != Kind.LEDGER && it.kind() != Kind.FINAL_CHECK)
+        .filter(it -> !ThresholdResults.isOfLeaks(it))
         .map(it -> source(it, new ThresholdLabels(it).mustSucceedOnce() ? "1" : "…"));
   }
 

@@ -1,8 +1,6 @@
 package io.orcastrike.samples.leaks;
 
 import static io.orcastrike.api.LoadProfile.users;
-import static io.orcastrike.api.Metric.checkRate;
-import static io.orcastrike.api.Metric.share;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static java.util.Objects.requireNonNull;
@@ -26,8 +24,6 @@ public final class NotesTest implements LoadTest {
     return Plan.named("notes")
         .load("customers", users(20).hold(ofSeconds(5)))
         .scenario("visit", this::visit)
-        .threshold(checkRate("no leaks").atLeast(1))
-        .threshold(share("own marks seen").above(0))
         .build();
   }
 

@@ -2,6 +2,7 @@ package io.orcastrike.http.internal.call;
 
 import io.orcastrike.api.RequirementException;
 import io.orcastrike.api.client.ResponseDetails;
+import io.orcastrike.api.internal.LeakNames;
 import io.orcastrike.http.internal.exchange.Reply;
 import io.orcastrike.http.internal.session.Marks;
 
@@ -13,7 +14,7 @@ public final class LeakException extends RequirementException implements Respons
   private final transient Reply reply;
 
   LeakException(Marks.Leak leak, Reply reply) {
-    super("%s, but %s (%s)".formatted(Marks.CHECK, leak.describe(), reply.request().call()));
+    super("%s, but %s (%s)".formatted(LeakNames.CHECK, leak.describe(), reply.request().call()));
     this.leak = leak;
     this.reply = reply;
   }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.internal.LeakNames;
 import io.orcastrike.http.internal.encoding.KeptBody;
 import io.orcastrike.http.internal.wire.ResponseHead;
 import java.io.IOException;
@@ -30,9 +31,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by many threads.
  */
 public final class Marks {
-  public static final String CHECK = "no leaks";
-  private static final String OWN_SEEN = "own marks seen";
-
   private static final String ACCOUNT_PREFIX = "m0acct0q";
 
   private static final int RADIX = 36;
@@ -103,10 +101,10 @@ public final class Marks {
     String own = of(it);
     String headers = head.toString();
     String text = (headers + textOf(body)).toLowerCase(Locale.ROOT);
-    it.record(OWN_SEEN, text.contains(own));
+    it.record(LeakNames.OWN_MARKS, text.contains(own));
     int account = indexOfOther(text, ACCOUNT_PREFIX, own);
     int at = account >= 0 ? account : indexOfOther(text, runPrefix, own);
-    if (it.check(CHECK, at < 0)) {
+    if (it.check(LeakNames.CHECK, at < 0)) {
       return Optional.empty();
     }
     int line = headers.lastIndexOf('\n', at) + 1;
