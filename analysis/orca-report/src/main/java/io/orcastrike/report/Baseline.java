@@ -10,6 +10,7 @@ import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.report.internal.answer.ConclusionAnswer;
+import io.orcastrike.report.internal.history.BaselinePath;
 import io.orcastrike.report.internal.history.HistoryFolder;
 import io.orcastrike.report.internal.history.RunRecord;
 import io.orcastrike.report.internal.html.HistoryPage;
@@ -41,14 +42,18 @@ import java.util.stream.Stream;
  */
 @Experimental
 public final class Baseline {
-  private final Path folder;
+  private final BaselinePath folder;
   private final CompareSettings settings;
   private final Set<String> ignored;
   private final boolean stores;
   private final boolean accepts;
 
   private Baseline(
-      Path folder, CompareSettings settings, Set<String> ignored, boolean stores, boolean accepts) {
+      BaselinePath folder,
+      CompareSettings settings,
+      Set<String> ignored,
+      boolean stores,
+      boolean accepts) {
     this.stores = stores;
     this.accepts = accepts;
     this.folder = folder;
@@ -63,12 +68,28 @@ public final class Baseline {
 
   /** Like {@link #in(Path)}, with a different minimum size for significant changes. */
   public static Baseline in(Path folder, CompareSettings settings) {
-    return new Baseline(folder, settings, Set.of(), true, false);
+    return new Baseline(BaselinePath.of(folder), settings, Set.of(), true, false);
   }
 
   /**
-   * Returns a baseline that also compares runs which differ in these parameters, such as a random
-   * port. By default, each combination of parameter values has its own stored runs.
+   * Returns the baseline of one module of a Maven or Gradle build. A relative folder is then
+   * relative to the build's top folder, and the module's runs go into its subfolder {@code
+   * modules/<module's path>}. So a CI server keeps one folder, and no two modules share their runs.
+   *
+   * <p>The folder is relative to the module, and is used without a subfolder, if the module is the
+   * build's top folder, or if that folder already exists in the module. Nor is there a subfolder in
+   * an absolute folder inside the module, or in one that already has runs but no such subfolder.
+   *
+   * @param directory the module's own folder
+   */
+  public Baseline ofModule(Path directory) {
+    return new Baseline(folder.ofModule(directory), settings, ignored, stores, accepts);
+  }
+
+  /**
+   * Returns a baseline that also compares runs which differ in these parameters, such as a build
+   * number. By default, each combination of parameter values has its own stored runs, apart from
+   * passwords and random ports.
    */
   public Baseline ignoring(String... parameters) {
     Set<String> all = new HashSet<>(ignored);
@@ -106,14 +127,23 @@ public final class Baseline {
    * of its load are all unreadable.
    */
   public Conclusion check(RunReport report, Deliveries deliveries) {
-    return check(report, deliveries, any -> true);
+    return check(report, deliveries, new BaselineFolder(folder, ignored, report), any -> true);
   }
 
-  /** Like {@link #check(RunReport, Deliveries)}, but stores a run only if {@code save} succeeds. */
-  Conclusion check(RunReport report, Deliveries deliveries, Predicate<Conclusion> save) {
+  /**
+   * Like {@link #check(RunReport, Deliveries)}, but stores a run only if {@code save} succeeds, and
+   * writes {@code history.html} into the folder {@code files}.
+   */
+  Conclusion check(
+      RunReport report, Deliveries deliveries, Predicate<Conclusion> save, Path files) {
     BaselineFolder runs = new BaselineFolder(folder, ignored, report);
+    return writeHistory(check(report, deliveries, runs, save), runs.records(), files);
+  }
+
+  private Conclusion check(
+      RunReport report, Deliveries deliveries, BaselineFolder runs, Predicate<Conclusion> save) {
     Conclusion compared = compare(report, deliveries, runs);
-    return stores ? addToHistory(store(compared, runs, save)) : compared;
+    return stores ? addToHistory(store(compared, runs, save), runs.records()) : compared;
   }
 
   /** Like {@link #check(RunReport, Deliveries)}, but writes nothing. */
@@ -176,24 +206,23 @@ public final class Baseline {
     } catch (IOException e) {
       return warned(
           compared.withBaseline(result.withStorage(Storage.WRITE_FAILED)),
-          List.of("cannot save the run to %s: %s".formatted(folder, e)));
+          List.of("cannot save the run to %s: %s".formatted(folder.path(), e)));
     }
     return warned(compared.withBaseline(result.withStorage(Storage.STORED)), runs.prune());
   }
 
-  private Conclusion addToHistory(Conclusion run) {
+  private static Conclusion addToHistory(Conclusion run, HistoryFolder history) {
     List<String> warnings = new ArrayList<>();
     String headline = new ConclusionAnswer(run).answer().headline();
-    HistoryFolder.of(folder, run.report(), ignored).add(RunRecord.of(run, headline), warnings::add);
+    history.add(RunRecord.of(run, headline), warnings::add);
     return warned(run, warnings);
   }
 
-  /** Writes {@code history.html} into a folder, and returns the conclusion with any warnings. */
-  Conclusion writeHistory(Conclusion run, Path files) {
+  private static Conclusion writeHistory(Conclusion run, HistoryFolder history, Path files) {
     List<String> warnings = new ArrayList<>();
     try {
       List<Path> unreadable =
-          HistoryPage.write(files.resolve(HistoryPage.NAME), folder, run.report(), ignored);
+          HistoryPage.write(files.resolve(HistoryPage.NAME), run.report().info().plan(), history);
       if (!unreadable.isEmpty()) {
         warnings.add(
             "history.html leaves out %s (damaged, or from another Orca version and not comparable); delete %s%s"

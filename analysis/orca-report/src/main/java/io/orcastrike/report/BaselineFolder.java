@@ -1,6 +1,7 @@
 package io.orcastrike.report;
 
 import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.report.internal.history.BaselinePath;
 import io.orcastrike.report.internal.history.HistoryFolder;
 import io.orcastrike.report.internal.history.RunLoad;
 import io.orcastrike.result.RunInfo;
@@ -37,7 +38,8 @@ final class BaselineFolder {
 
   private record StoredRun(Path file, RunReport report) {}
 
-  private final Path folder;
+  private final BaselinePath folder;
+  private final HistoryFolder records;
   private final Set<String> ignored;
   private final List<String> warnings = new ArrayList<>();
   private final List<String> unreadableIds = new ArrayList<>();
@@ -46,22 +48,26 @@ final class BaselineFolder {
   /** The other runs of the same plan and load, the latest first. */
   private final List<StoredRun> kept = new ArrayList<>();
 
+  /** The files of still older runs of that load. */
+  private final List<Path> surplus = new ArrayList<>();
+
   private Optional<RunReport> closest = Optional.empty();
 
-  BaselineFolder(Path folder, Set<String> ignored, RunReport report) {
+  BaselineFolder(BaselinePath folder, Set<String> ignored, RunReport report) {
     this.folder = folder;
     this.ignored = ignored;
     this.report = report;
+    this.records = new HistoryFolder(folder, report, ignored);
     for (Path file : files(report.info())) {
       read(file)
           .filter(run -> isGood(run) && run.info().plan().equals(report.info().plan()))
           .ifPresent(run -> add(file, run));
     }
-    kept.sort(Comparator.comparing(StoredRun::report, LATEST_FIRST));
   }
 
-  /** Holds only one run of another load, since all of them may not fit in memory. */
+  /** Holds only the runs that count, since all of them may not fit in memory. */
   private void add(Path file, RunReport run) {
+    records.note(run);
     if (!changesFrom(run).isEmpty()) {
       closest =
           Stream.concat(closest.stream(), Stream.of(run))
@@ -70,7 +76,16 @@ final class BaselineFolder {
                       .thenComparing(LATEST_FIRST));
     } else if (!run.info().runId().equals(report.info().runId())) {
       kept.add(new StoredRun(file, run));
+      kept.sort(Comparator.comparing(StoredRun::report, LATEST_FIRST));
+      if (kept.size() > MAX_RUNS) {
+        surplus.add(kept.removeLast().file);
+      }
     }
+  }
+
+  /** Returns the records of all runs with the same plan and load, good or not. */
+  HistoryFolder records() {
+    return records;
   }
 
   /** Returns the stored runs with the same plan and load, the oldest first. */
@@ -94,15 +109,18 @@ final class BaselineFolder {
   /** Stores the run. */
   void keep(boolean isAccepted) throws IOException {
     String name = prefix(report.info()) + HistoryFolder.safe(report.info().runId());
-    ResultJson.write(folder.resolve(name + (isAccepted ? ACCEPTED : ".json")), report);
-    Files.deleteIfExists(folder.resolve(name + (isAccepted ? ".json" : ACCEPTED))); // checked twice
+    ResultJson.write(folder.file(name + (isAccepted ? ACCEPTED : ".json")), report);
+    Files.deleteIfExists(folder.file(name + (isAccepted ? ".json" : ACCEPTED))); // checked twice
   }
 
   /** Deletes the oldest runs with the same plan and load, and returns a warning if that fails. */
   List<String> prune() {
     try {
-      for (StoredRun tooMany : kept.subList(Math.min(MAX_RUNS - 1, kept.size()), kept.size())) {
-        Files.deleteIfExists(tooMany.file);
+      for (Path file : surplus) {
+        Files.deleteIfExists(file);
+      }
+      if (kept.size() == MAX_RUNS) { // the new run takes its place
+        Files.deleteIfExists(kept.getLast().file);
       }
       return List.of();
     } catch (IOException e) {
@@ -118,7 +136,7 @@ final class BaselineFolder {
   /** Asks the history, since an unreadable file does not tell its load. */
   private boolean skippedThisLoad() {
     try {
-      return HistoryFolder.of(folder, report, ignored).hasAny(unreadableIds);
+      return records.hasAny(unreadableIds);
     } catch (IOException e) {
       return true; // it cannot be ruled out
     }
@@ -140,22 +158,22 @@ final class BaselineFolder {
   }
 
   private List<Path> files(RunInfo info) {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files
-          .filter(file -> name(file).startsWith(prefix(info)) && name(file).endsWith(".json"))
-          .sorted(Comparator.comparing(BaselineFolder::name).reversed())
+    try {
+      return folder.list(".json").reversed().stream()
+          .filter(file -> name(file).startsWith(prefix(info)))
           .limit(MAX_FILES)
           .toList();
-    } catch (NoSuchFileException e) {
-      return List.of(); // no run has been stored yet
     } catch (IOException e) {
-      warnings.add("cannot list the baseline runs in %s: %s".formatted(folder, e));
+      warnings.add("cannot list the baseline runs in %s: %s".formatted(folder.path(), e));
       return List.of();
     }
   }
 
   private Optional<RunReport> read(Path file) {
     try {
+      if (BaselinePath.isIrregular(file)) {
+        throw new IOException("not a regular file: " + file);
+      }
       return Optional.of(ResultJson.readConclusion(file).report());
     } catch (NoSuchFileException e) {
       return Optional.empty(); // another job has removed it

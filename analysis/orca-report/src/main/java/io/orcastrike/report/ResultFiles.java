@@ -120,7 +120,7 @@ public final class ResultFiles implements ResultStore {
     Path folder = folder(report.info().runId());
     Conclusion run =
         baseline
-            .map(it -> it.writeHistory(it.check(report, deliveries, this::writeResult), folder))
+            .map(it -> it.check(report, deliveries, this::writeResult, folder))
             .orElse(Conclusion.of(report, deliveries));
     lastRun = Optional.of(run);
     Deliveries saved = writeAll(run).deliveries().withWarnings(warnings);

@@ -15,6 +15,7 @@ import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.compare.SimulatedRun;
 import io.orcastrike.report.internal.answer.ConclusionAnswer;
+import io.orcastrike.report.internal.history.BaselinePath;
 import io.orcastrike.report.internal.history.HistoryFolder;
 import io.orcastrike.report.internal.history.Measure;
 import io.orcastrike.report.internal.history.RunRecord;
@@ -103,16 +104,16 @@ class HistoryTest {
   @Test
   void keepsLoadsApartUnlessTheParameterIsIgnored() throws IOException {
     baseline().check(run(1).report());
-    baseline().check(run(2).parameter("port", "1").report());
+    baseline().check(run(2).parameter("build", "1").report());
     assertThat(records()).hasSize(1);
 
-    baseline().ignoring("port").check(run(3).parameter("port", "2").report());
-    assertThat(records()).hasSize(2);
+    baseline().ignoring("build").check(run(3).parameter("build", "2").report());
+    assertThat(records()).hasSize(3);
   }
 
   @Test
   void removesTheOldestRecordsOfAnyLoad() throws IOException {
-    Path records = Files.createDirectories(history().path());
+    Path records = Files.createDirectories(historyPath());
     for (int i = 0; i < 2_000; i++) {
       Files.createFile(records.resolve(String.format(Locale.ROOT, "%013d-old.json", i)));
     }
@@ -124,8 +125,8 @@ class HistoryTest {
 
   @Test
   void createsNoFolderForEachValueOfAParameter() {
-    baseline().check(run(1).parameter("port", "1").report());
-    baseline().check(run(2).parameter("port", "2").report());
+    baseline().check(run(1).parameter("build", "1").report());
+    baseline().check(run(2).parameter("build", "2").report());
 
     assertThat(folder.resolve("kept/history").toFile().list()).containsExactly("shop");
   }
@@ -150,8 +151,9 @@ class HistoryTest {
   @Test
   void namesRecordsThatCannotBeRead() throws IOException {
     baseline().check(run(1).report());
-    Files.writeString(history().path().resolve("cut" + history().suffix()), "{\"runId\":");
-    Files.writeString(history().path().resolve("bare" + history().suffix()), "{}");
+    String ending = onlyFileIn(historyPath()).getFileName().toString().replaceFirst(".*--", "--");
+    Files.writeString(historyPath().resolve("cut" + ending), "{\"runId\":");
+    Files.writeString(historyPath().resolve("bare" + ending), "{}");
 
     assertThat(page()).contains("1 run ", "cannot be read", "cut--", "bare--");
   }
@@ -174,7 +176,7 @@ class HistoryTest {
           """)
   void warnsOfADamagedRecord(String pointer, String value) throws IOException {
     baseline().check(run(1).report());
-    Path record = onlyFileIn(history().path());
+    Path record = onlyFileIn(historyPath());
     replace(record, JSON.readTree(record.toFile()), pointer, value);
 
     Conclusion result = writeFiles(baseline().readOnly(), run(1).report());
@@ -234,7 +236,7 @@ class HistoryTest {
     int stride = Math.ceilDiv(6, RandomCases.times(1)); // -Pmachine tries every place
     baseline().check(run(1).report());
     RunReport next = run(2).report();
-    for (Path file : List.of(onlyFileIn(history().path()), onlyFileIn(folder.resolve("kept")))) {
+    for (Path file : List.of(onlyFileIn(historyPath()), onlyFileIn(folder.resolve("kept")))) {
       JsonNode intact = JSON.readTree(file.toFile());
       List<String> pointers = pointers(intact, "");
       for (int i = 0; i < pointers.size(); i += stride) {
@@ -283,12 +285,13 @@ class HistoryTest {
   }
 
   @Test
-  void keepsARunWithoutLoadInTheSameHistory() {
+  void keepsARunWithoutLoadInTheSameHistory() throws IOException {
     RunReport withLoad = run(1).report();
     RunReport without = RunReportData.toBuilder(withLoad).workloadTotals(Map.of()).build();
 
     assertThat(withLoad.workloads()).isNotEmpty();
-    assertThat(HistoryFolder.of(folder.resolve("kept"), without, Set.of())).isEqualTo(history());
+    baseline().check(without);
+    assertThat(records()).hasSize(1);
   }
 
   @Test
@@ -325,7 +328,11 @@ class HistoryTest {
   }
 
   private HistoryFolder history() {
-    return HistoryFolder.of(folder.resolve("kept"), run(1).report(), Set.of());
+    return new HistoryFolder(BaselinePath.of(folder.resolve("kept")), run(1).report(), Set.of());
+  }
+
+  private Path historyPath() {
+    return folder.resolve("kept/history/shop");
   }
 
   private List<RunRecord> records() throws IOException {

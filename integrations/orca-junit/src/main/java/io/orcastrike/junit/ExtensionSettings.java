@@ -134,6 +134,7 @@ record ExtensionSettings(
     }
     Baseline named =
         Baseline.in(Path.of(folder), limits(read, texts))
+            .ofModule(Path.of("")) // Maven, Gradle and IDEs run tests in their module's folder
             .ignoring(texts.getOrDefault("orca.baselineIgnore", "").split(",", -1));
     named = readOnly ? named.readOnly() : named;
     return Optional.of(accept ? named.accepting() : named);

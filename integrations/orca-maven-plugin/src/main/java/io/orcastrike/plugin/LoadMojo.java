@@ -36,7 +36,10 @@ abstract class LoadMojo extends OrcaMojo {
   @Parameter(property = "orca.seed")
   private @Nullable String seed;
 
-  /** A folder of earlier results. The build fails if this run is worse. */
+  /**
+   * A folder of earlier results, relative to the build's top folder, in which each module has a
+   * subfolder. The build fails if this run is worse.
+   */
   @Parameter(property = "orca.baseline")
   private @Nullable String baseline;
 
@@ -82,7 +85,7 @@ abstract class LoadMojo extends OrcaMojo {
             .option("--out", folder)
             .option("--jvm", jvm)
             .option("--seed", seed)
-            .option("--baseline", inModule(baseline).orElse(null))
+            .option("--baseline", baseline)
             .option("--baseline-read-only", baselineReadOnly)
             .option("--baseline-accept", baselineAccept)
             .option("--baseline-ignore", baselineIgnore)

@@ -88,6 +88,28 @@ class CiTest {
     assertThat(workspace.resolve("target/orca")).isDirectoryRecursivelyContaining("glob:**.html");
   }
 
+  @Test
+  @Tag("machine")
+  void recordsRunsOfAModuleInTheFolderThatJobsKeep() throws Exception {
+    makeProject();
+    Files.writeString(
+        workspace.resolve("pom.xml"),
+        """
+        <project>
+          <modelVersion>4.0.0</modelVersion>
+          <groupId>com.example</groupId><artifactId>all</artifactId><version>1</version>
+          <packaging>pom</packaging>
+          <modules><module>shop-load</module></modules>
+        </project>
+        """);
+
+    Result result = run(jobs().getFirst(), home("server"));
+    assertThat(workspace.resolve("baseline/modules/shop-load/history"))
+        .as(result.output())
+        .isNotEmptyDirectory();
+    assertThat(workspace.resolve("shop-load/baseline")).doesNotExist();
+  }
+
   private void makeProject() throws Exception {
     writeProgram("orca", "exec '%s' \"$@\"".formatted(Installation.launcher()));
     Job author = new Job("author", List.of("sh", "-c"), List.of("orca new shop-load"));

@@ -1,10 +1,10 @@
 package io.orcastrike.report.compare;
 
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.api.internal.ParameterNames;
 import io.orcastrike.report.compare.Comparison.Difference;
 import io.orcastrike.report.internal.format.SelectionWords;
 import io.orcastrike.report.internal.format.Subjects;
+import io.orcastrike.report.internal.history.RunLoad;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunInfo;
@@ -38,9 +38,7 @@ final class SetupDifferences {
   }
 
   private static Map<String, String> parameters(RunReport run, Set<String> ignored) {
-    Map<String, String> parameters = ParameterNames.normalized(run.info().parameters());
-    ParameterNames.remove(parameters, ignored);
-    return parameters;
+    return RunLoad.of(run, ignored).parameters();
   }
 
   /** Tells whether runs had the same scale, duration and workloads. */

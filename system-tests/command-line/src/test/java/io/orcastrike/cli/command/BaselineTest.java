@@ -177,14 +177,14 @@ class BaselineTest {
 
   @Test
   void namesChangingParameterUnlessItIsIgnored() throws Exception {
-    check(run(1).parameter("port", "1"));
-    assertThat(check(run(2).parameter("port", "2"))).isZero();
-    assertThat(out()).contains("nothing was compared", "the parameter port changed from 1 to 2");
+    check(run(1).parameter("build", "1"));
+    assertThat(check(run(2).parameter("build", "2"))).isZero();
+    assertThat(out()).contains("nothing was compared", "the parameter build changed from 1 to 2");
 
     options.readOnly = true;
-    assertThat(check(run(3).parameter("port", "3"))).isEqualTo(98);
-    options.ignored = List.of("port");
-    assertThat(check(run(3).parameter("port", "3"))).isZero();
+    assertThat(check(run(3).parameter("build", "3"))).isEqualTo(98);
+    options.ignored = List.of("build");
+    assertThat(check(run(3).parameter("build", "3"))).isZero();
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.orcastrike.cli.command;
 
 import io.orcastrike.cli.option.BaselineOptions;
+import io.orcastrike.cli.option.BuildSettings;
 import io.orcastrike.cli.option.LoadOptions;
 import io.orcastrike.cli.option.OutputOptions;
 import io.orcastrike.cli.process.CliException;
@@ -59,7 +60,11 @@ final class Runner {
     }
     this.baseline =
         Optional.ofNullable(options.folder)
-            .map(folder -> Baseline.in(console.directory().resolve(folder), settings))
+            .map(
+                folder ->
+                    BuildSettings.areIn(console.environment())
+                        ? Baseline.in(folder, settings).ofModule(console.directory())
+                        : Baseline.in(console.directory().resolve(folder), settings))
             .map(it -> it.ignoring(options.ignored.toArray(String[]::new)))
             .map(it -> options.readOnly ? it.readOnly() : it)
             .map(it -> options.accept ? it.accepting() : it);

@@ -32,7 +32,7 @@ public final class BaselineOptions {
       names = "--baseline-ignore",
       paramLabel = "NAME",
       split = ",",
-      description = "Parameters that may differ between the runs of --baseline, such as a port.")
+      description = "Parameters that may differ between the runs of --baseline, such as a version.")
   public List<String> ignored = new ArrayList<>();
 
   @Mixin public CompareOptions compare = new CompareOptions();

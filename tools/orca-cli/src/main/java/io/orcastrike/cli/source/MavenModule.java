@@ -1,9 +1,8 @@
 package io.orcastrike.cli.source;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
+import io.orcastrike.report.internal.file.BuildRoot;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,13 +12,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** A folder with a pom, compiled by Maven when something in it has changed. */
 class MavenModule extends TestProject {
-  private static final Pattern MODULE = Pattern.compile("<module>\\s*([^<]+?)\\s*</module>");
-
   private static final String FINGERPRINT_FILE = "target/orca/fingerprint";
 
   private final List<String> options;
@@ -108,27 +103,16 @@ class MavenModule extends TestProject {
   }
 
   /** The topmost folder of the modules that this one is built with. */
-  private Path root() throws IOException {
+  private Path root() {
     Path root = folder;
     for (Path above = folder.getParent(); above != null; above = above.getParent()) {
       Path pom = above.resolve("pom.xml");
-      if (!Files.exists(pom) || !trusts(pom) || !lists(pom, root)) {
+      if (!Files.exists(pom) || !trusts(pom) || !BuildRoot.lists(pom, root)) {
         return root;
       }
       root = above;
     }
     return root;
-  }
-
-  private static boolean lists(Path pom, Path module) throws IOException {
-    // Unlike readString, this accepts a POM in another encoding.
-    Matcher modules = MODULE.matcher(new String(Files.readAllBytes(pom), UTF_8));
-    while (modules.find()) {
-      if (pom.resolveSibling(modules.group(1)).normalize().equals(module)) {
-        return true;
-      }
-    }
-    return false;
   }
 
   private static boolean isOfModule(Path entry) {

@@ -1,5 +1,8 @@
 package io.orcastrike.report.internal.history;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static java.util.function.Predicate.not;
+
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -20,26 +23,34 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The records of one plan and load. Each has its own file, so several jobs can share a folder.
  *
- * @param path the folder, which all loads of the plan share
- * @param suffix ends the names of this load's files
+ * <p>All loads of a plan share the folder, and a digest of the load ends a file's name. That digest
+ * changes with what a load leaves out: ignored parameters, random ports and passwords. So the
+ * stored runs tell which other endings belong to this history, and {@link #add} renames those
+ * files.
  */
-public record HistoryFolder(Path path, String suffix) {
+public final class HistoryFolder {
   /** For all loads together, since a parameter may change in every run. */
   static final int MAX_RECORDS = 2_000;
 
   /** The key for the schema of the result, which defines a record's figures. */
   private static final String SCHEMA = "schema";
+
+  private static final Pattern NAME =
+      Pattern.compile("(?:\\d+-)?(?<run>.+)(?<ending>--\\w{8}\\.json)");
 
   private static final JsonMapper JSON =
       JsonMapper.builder()
@@ -52,19 +63,32 @@ public record HistoryFolder(Path path, String suffix) {
           .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
           .build();
 
+  private final BaselinePath folder;
+  private final Set<String> ignored;
+  private final String suffix;
+  private final Set<String> ownRuns = new HashSet<>();
+  private final Set<String> otherRuns = new HashSet<>();
+
   /**
-   * Returns the history to which a run belongs.
+   * Creates the history to which a run belongs.
    *
-   * @param baseline the baseline's folder
    * @param ignored the parameters in which runs of one load may differ
    */
-  public static HistoryFolder of(Path baseline, RunReport report, Set<String> ignored) {
-    String plan = report.info().plan();
-    String load = plan + RunLoad.of(report, ignored).canonical();
+  public HistoryFolder(BaselinePath baseline, RunReport report, Set<String> ignored) {
+    this.folder = baseline.resolve(BaselinePath.HISTORY).resolve(safe(report.info().plan()));
+    this.ignored = ignored;
+    this.suffix = suffix(report);
+  }
+
+  private String suffix(RunReport run) {
+    String load = run.info().plan() + RunLoad.of(run, ignored).canonical();
     UUID digest = UUID.nameUUIDFromBytes(load.getBytes(StandardCharsets.UTF_8));
-    return new HistoryFolder(
-        baseline.resolve("history").resolve(safe(plan)),
-        "--" + digest.toString().substring(0, 8) + ".json");
+    return "--" + digest.toString().substring(0, 8) + ".json";
+  }
+
+  /** Notes whether a stored run belongs to this history, whatever the name of its record. */
+  public void note(RunReport stored) {
+    (suffix(stored).equals(suffix) ? ownRuns : otherRuns).add(safe(stored.info().runId()));
   }
 
   /** Adds a record, and removes the oldest if there are too many. */
@@ -72,21 +96,40 @@ public record HistoryFolder(Path path, String suffix) {
     long millis = run.startedAt().toEpochMilli();
     String name = String.format(Locale.ROOT, "%013d-%s%s", millis, safe(run.runId()), suffix);
     try {
+      for (Path file : records()) {
+        rename(file);
+      }
       ObjectNode record = JSON.valueToTree(run);
-      AtomicFile.write(path.resolve(name), record.put(SCHEMA, ResultJson.schema()) + "\n");
-      List<Path> files = files(".json");
+      AtomicFile.write(folder.file(name), record.put(SCHEMA, ResultJson.schema()) + "\n");
+      List<Path> files =
+          folder.list(".json").stream().filter(not(BaselinePath::isIrregular)).toList();
       for (Path old : files.subList(0, Math.max(0, files.size() - MAX_RECORDS))) {
         Files.deleteIfExists(old);
       }
     } catch (IOException e) {
-      warn.accept("cannot add the run to the history in %s: %s".formatted(path, e));
+      warn.accept("cannot add the run to the history in %s: %s".formatted(folder.path(), e));
+    }
+  }
+
+  private void rename(Path file) throws IOException {
+    String name = String.valueOf(file.getFileName());
+    try {
+      if (!name.endsWith(suffix) && !BaselinePath.isIrregular(file)) {
+        Files.move(file, file.resolveSibling(name.replace(ending(file), suffix)), REPLACE_EXISTING);
+      }
+    } catch (NoSuchFileException e) {
+      // Another job has renamed it.
     }
   }
 
   /** Returns the records, the oldest first, and reports the files that hold no comparable one. */
   public List<RunRecord> read(Consumer<Path> unreadable) throws IOException {
     List<RunRecord> runs = new ArrayList<>();
-    for (Path file : files(suffix)) {
+    for (Path file : records()) {
+      if (BaselinePath.isIrregular(file)) {
+        unreadable.accept(file);
+        continue;
+      }
       try (InputStream in = Files.newInputStream(file)) {
         JsonNode record = JSON.readTree(in);
         boolean isComparable =
@@ -103,18 +146,36 @@ public record HistoryFolder(Path path, String suffix) {
 
   /** Tells whether one of some runs has a record, even an unreadable one. */
   public boolean hasAny(List<String> runIds) throws IOException {
-    List<Path> records = files(suffix);
-    return runIds.stream()
-        .map(id -> "-" + safe(id) + suffix)
-        .anyMatch(ending -> records.stream().anyMatch(file -> file.toString().endsWith(ending)));
+    return records().stream().map(HistoryFolder::runId).anyMatch(runIds::contains);
   }
 
-  private List<Path> files(String ending) throws IOException {
-    try (Stream<Path> files = Files.list(path)) {
-      return files.filter(file -> file.toString().endsWith(ending)).sorted().toList();
-    } catch (NoSuchFileException e) {
-      return List.of();
-    }
+  /** Leaves out an ending that the stored runs of another load have too. */
+  private List<Path> records() throws IOException {
+    List<Path> files = folder.list(".json");
+    Set<String> endings = endings(files, ownRuns);
+    endings.removeAll(endings(files, otherRuns));
+    endings.add(suffix);
+    return files.stream().filter(file -> endings.contains(ending(file))).toList();
+  }
+
+  private static Set<String> endings(List<Path> files, Set<String> runIds) {
+    return files.stream()
+        .filter(file -> runIds.contains(runId(file)))
+        .map(HistoryFolder::ending)
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  private static String runId(Path file) {
+    return part(file, "run");
+  }
+
+  private static String ending(Path file) {
+    return part(file, "ending");
+  }
+
+  private static String part(Path file, String group) {
+    Matcher name = NAME.matcher(String.valueOf(file.getFileName()));
+    return name.matches() ? name.group(group) : "";
   }
 
   /** Returns a text as a part of a file's name. */

@@ -24,10 +24,10 @@ public record RunLoad(
     List<String> workloads) {
   private static final int MAX_SHOWN = 60;
 
-  /** Returns the load of a run, without the ignored parameters. */
+  /** Returns the load of a run, without the ignored parameters and random ports. */
   public static RunLoad of(RunReport report, Set<String> ignored) {
     RunInfo info = report.info();
-    Map<String, String> parameters = ParameterNames.normalized(info.parameters());
+    Map<String, String> parameters = ParameterNames.normalized(RandomPorts.removeFrom(info));
     ParameterNames.remove(parameters, ignored);
     List<String> workloads = report.workloads().keySet().stream().sorted().toList();
     return new RunLoad(

@@ -10,7 +10,6 @@ import io.orcastrike.report.internal.history.Measure;
 import io.orcastrike.report.internal.history.Measure.Kind;
 import io.orcastrike.report.internal.history.RunRecord;
 import io.orcastrike.report.internal.table.Table;
-import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
@@ -19,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -54,17 +52,13 @@ public final class HistoryPage {
   /**
    * Writes the page atomically. It names the records that cannot be read.
    *
-   * @param baseline the baseline's folder
-   * @param report a run of the plan and load to show
-   * @param ignored the parameters in which runs of one load may differ
    * @return the files of the records that cannot be read
    * @throws IOException if the records cannot be listed, or the page cannot be written
    */
-  public static List<Path> write(Path file, Path baseline, RunReport report, Set<String> ignored)
-      throws IOException {
+  public static List<Path> write(Path file, String plan, HistoryFolder history) throws IOException {
     List<Path> unreadable = new ArrayList<>();
-    List<RunRecord> runs = HistoryFolder.of(baseline, report, ignored).read(unreadable::add);
-    String title = "History of " + report.info().plan();
+    List<RunRecord> runs = history.read(unreadable::add);
+    String title = "History of " + plan;
     AtomicFile.write(file, new HistoryPage(runs).page(title, unreadable));
     return unreadable;
   }
