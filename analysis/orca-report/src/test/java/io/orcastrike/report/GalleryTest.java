@@ -899,6 +899,42 @@ class GalleryTest {
     assertAnswer("failed-check", report());
   }
 
+  /** Every fourth request fails with its check, and the check fails as often by itself. */
+  private Plan.Builder checksFailWithAndWithoutTheirRequests() {
+    return buyers()
+        .scenario(
+            "buy",
+            it -> {
+              try {
+                call(it, "pay", 90, it.number() % 4 == 0 ? 500 : 200);
+              } catch (Refusal e) {
+                // as with continueOnFailure()
+              }
+              it.check("has a price", it.number() % 4 > 1);
+            })
+        .threshold(errorRate().below(0.3));
+  }
+
+  @Test
+  void countsACheckAsTheDefaultDoes() throws Exception {
+    checksFailWithAndWithoutTheirRequests();
+    RunReportDataBuilder report = report();
+
+    assertAnswer("failed-check-and-request", report);
+    assertThat(TextSummary.of(report.build()).text())
+        .containsIgnoringWhitespaces("buy  has a price  150  75  75");
+  }
+
+  @Test
+  void countsACheckAsThePlansThresholdDoes() throws Exception {
+    checksFailWithAndWithoutTheirRequests().threshold(Metric.checkRate("has a price").atLeast(0.9));
+
+    assertThat(TextSummary.of(report().build()).brief())
+        .containsIgnoringWhitespaces("check \"has a price\" failed 150 of 300 times")
+        .containsIgnoringWhitespaces("check \"has a price\" 150 of 300")
+        .doesNotContain("of 225", "only the request");
+  }
+
   @Test
   void failsOnThroughput() throws Exception {
     buyers()

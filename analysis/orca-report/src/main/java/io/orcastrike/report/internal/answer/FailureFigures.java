@@ -2,19 +2,17 @@ package io.orcastrike.report.internal.answer;
 
 import static io.orcastrike.result.internal.wording.FaultWording.quote;
 
-import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.table.Cell;
+import io.orcastrike.report.internal.table.CheckCount;
 import io.orcastrike.report.internal.table.Column;
 import io.orcastrike.report.internal.table.Table;
-import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.wording.Failures;
 import io.orcastrike.result.internal.wording.FaultWording;
-import io.orcastrike.result.internal.wording.ThresholdResults;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -48,14 +46,21 @@ record FailureFigures(RunReport report) {
         Table.of(rows)
             .text("failure", Row::name)
             .column("count", Column.Kind.NUMBER, row -> new Cell.Figure(count(row), row.failed));
-    boolean failedOnErrors =
-        ThresholdResults.breaches(report)
-            .anyMatch(each -> each.kind() == Threshold.Kind.ERROR_RATE);
-    String note =
-        !failedOnErrors && report.checks().stream().anyMatch(each -> each.failedWithRequest() > 0)
-            ? "by default, a check that fails with its request counts only as a failed request"
-            : "";
-    return new Figures<>("failures", table, any -> Optional.empty(), note, false);
+    return new Figures<>("failures", table, any -> Optional.empty(), failures.note(), false);
+  }
+
+  /** Names the checks with failures that their rows do not count; may be empty. */
+  private String note() {
+    List<String> names =
+        CheckCount.of(report).stream()
+            .filter(each -> each.failedAsRequest() > 0)
+            .map(each -> quote(each.name()))
+            .distinct()
+            .toList();
+    return names.isEmpty()
+        ? ""
+        : "where the check %s failed with its request, only the request is counted"
+            .formatted(FaultWording.list(names, " or ", 3));
   }
 
   private static String count(Row row) {
@@ -131,7 +136,7 @@ record FailureFigures(RunReport report) {
 
   private Stream<Row> checks() {
     Map<String, Row> byName = new LinkedHashMap<>();
-    for (CheckResult each : report.checks()) {
+    for (CheckCount each : CheckCount.of(report)) {
       byName.merge(
           each.name(),
           new Row("check " + quote(each.name()), each.failed(), each.failed() + each.passed()),

@@ -1,6 +1,7 @@
 package io.orcastrike.report.internal.html;
 
 import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.report.internal.table.CheckCount;
 import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.result.RunReport;
 
@@ -14,7 +15,10 @@ final class CustomMetricsSection {
     if (!report.checks().isEmpty()) {
       html.section("checks", "Checks");
       HtmlTable.write(
-          html, "checks-table", "Checks", RunTables.checks(report.checks(), MAX_ROWS, "more"));
+          html,
+          "checks-table",
+          "Checks",
+          RunTables.checks(CheckCount.of(report), MAX_ROWS, "more"));
       html.end();
     }
   }

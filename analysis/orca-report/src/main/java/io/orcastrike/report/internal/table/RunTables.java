@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.joining;
 import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.DroneHealth;
 import io.orcastrike.result.DroneResult;
@@ -93,16 +92,20 @@ public final class RunTables {
    *
    * @param more what to call those that are left out
    */
-  public static Table<CheckResult> checks(List<CheckResult> checks, int max, String more) {
-    return Table.first(max, checks, more)
-        .name("scenario", CheckResult::scenario)
-        .name("check", CheckResult::name)
-        .count("passed", CheckResult::passed)
-        .count("failed", CheckResult::failed)
-        .errorRate(
-            "failed",
-            check -> (double) check.failed() / Math.max(1, check.passed() + check.failed()))
-        .detail();
+  public static Table<CheckCount> checks(List<CheckCount> checks, int max, String more) {
+    Table<CheckCount> table =
+        Table.first(max, checks, more)
+            .name("scenario", CheckCount::scenario)
+            .name("check", CheckCount::name)
+            .count("passed", CheckCount::passed)
+            .count("failed", CheckCount::failed)
+            .errorRate(
+                "failed",
+                check -> (double) check.failed() / Math.max(1, check.passed() + check.failed()))
+            .detail();
+    return checks.stream().anyMatch(check -> check.failedAsRequest() > 0)
+        ? table.count("counted as failed requests", CheckCount::failedAsRequest)
+        : table;
   }
 
   /** Returns the counters, except those of traffic, and then the distributions, by name. */

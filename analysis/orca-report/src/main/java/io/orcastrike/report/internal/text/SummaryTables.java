@@ -3,6 +3,7 @@ package io.orcastrike.report.internal.text;
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.StatusStyle;
+import io.orcastrike.report.internal.table.CheckCount;
 import io.orcastrike.report.internal.table.ConnectionTables;
 import io.orcastrike.report.internal.table.ErrorTable;
 import io.orcastrike.report.internal.table.LedgerTable;
@@ -11,7 +12,6 @@ import io.orcastrike.report.internal.table.RunTables;
 import io.orcastrike.report.internal.table.StepRow;
 import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.report.internal.table.Table;
-import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.RunReport;
@@ -90,8 +90,9 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
 
   /** Lists the checks that failed, and counts the others. */
   List<String> checks() {
-    List<CheckResult> failed = report.checks().stream().filter(c -> c.failed() > 0).toList();
-    Table<CheckResult> table =
+    List<CheckCount> failed =
+        CheckCount.of(report).stream().filter(c -> c.failed() + c.failedAsRequest() > 0).toList();
+    Table<CheckCount> table =
         RunTables.checks(failed, MAX_CHECKS, "more failed checks").withoutDetails();
     List<String> lines =
         new ArrayList<>(

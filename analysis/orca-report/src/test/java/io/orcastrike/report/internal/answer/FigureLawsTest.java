@@ -3,8 +3,8 @@ package io.orcastrike.report.internal.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.internal.verdict.model.ModelRun;
+import io.orcastrike.report.internal.table.CheckCount;
 import io.orcastrike.report.internal.table.Table;
-import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import java.util.List;
@@ -51,7 +51,8 @@ class FigureLawsTest {
     }
     assertThat(requests).isEqualTo(report.measured().failed());
     assertThat(warmUp).isEqualTo(report.warmUp().failed());
-    assertThat(checks).isEqualTo(report.checks().stream().mapToLong(CheckResult::failed).sum());
+    assertThat(checks)
+        .isEqualTo(CheckCount.of(report).stream().mapToLong(CheckCount::failed).sum());
   }
 
   private static List<List<String>> rows(StyledAnswer answer, String title) {

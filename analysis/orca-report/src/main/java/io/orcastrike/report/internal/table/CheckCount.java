@@ -1,0 +1,46 @@
+package io.orcastrike.report.internal.table;
+
+import io.orcastrike.api.Threshold;
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.internal.wording.ThresholdResults;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A check of one scenario, counted as its threshold counts it. Every table shows these counts.
+ *
+ * @param failedAsRequest its further failures, which count only as failed requests
+ */
+public record CheckCount(
+    String scenario, String name, long passed, long failed, long failedAsRequest) {
+
+  /**
+   * Returns the checks of a run. A threshold of the plan counts all failures, and so does the
+   * default on leaks. The default on other checks leaves out those whose request failed too, but
+   * for one name no more than there were failed requests.
+   */
+  public static List<CheckCount> of(RunReport report) {
+    List<String> limited =
+        report.thresholds().stream()
+            .filter(each -> each.kind() == Threshold.Kind.CHECK_RATE)
+            .filter(each -> each.origin() == Origin.PLAN || ThresholdResults.isOfLeaks(each))
+            .flatMap(each -> each.subject().stream())
+            .toList();
+    Map<String, Long> requestsLeft = new HashMap<>();
+    List<CheckCount> counts = new ArrayList<>();
+    for (CheckResult each : report.checks()) {
+      String name = each.name();
+      long left = requestsLeft.getOrDefault(name, report.measured().failed());
+      long asRequest = limited.contains(name) ? 0 : Math.min(each.failedWithRequest(), left);
+      requestsLeft.put(name, left - asRequest);
+      counts.add(
+          new CheckCount(
+              each.scenario(), name, each.passed(), each.failed() - asRequest, asRequest));
+    }
+    return counts;
+  }
+}
