@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JarLoaderTest {
   private static final String SHOP =
@@ -29,6 +31,27 @@ class JarLoaderTest {
         assertThat(loaded.test().getClass().getName()).isEqualTo("shop.Shop");
         assertThat(found.lock()).extracting(file -> file.name()).containsExactly("test.jar");
       }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "package shop;"})
+  void enablesTheAssertionsOfATestButNotOfItsLibraries(String declaration) throws Exception {
+    String test =
+        Compiled.test(
+            "public class Shop implements LoadTest, Runnable",
+            "public void run() { library.Stock.count(); Rules.check(); }");
+    String rules = "class Rules { static void check() { assert false : \"of the test\"; } }";
+    String library =
+        "package library; public class Stock { public static void count() { assert false; } }";
+    Path jar =
+        Compiled.jar(
+            folder, Map.of("Shop.java", declaration + test + rules, "Stock.java", library));
+    try (LoadedBundle loaded = new JarLoader().load(jar.toString())) {
+      // As in a JVM without -ea, for the classes that are not yet initialized.
+      loaded.classLoader().setDefaultAssertionStatus(false);
+
+      assertThatThrownBy(((Runnable) loaded.test())::run).hasMessage("of the test");
     }
   }
 

@@ -37,6 +37,9 @@ final class TestInstantiator {
 
   LoadTest make() throws TestNotFoundException, IOException {
     Class<?> found = requireClass();
+    // As under JUnit, or a violated assert would pass. The test's libraries keep theirs off.
+    String name = found.getPackageName();
+    loader.setPackageAssertionStatus(name.isEmpty() ? null : name, true);
     return TestCodeRunner.here(loader, () -> make(found));
   }
 
