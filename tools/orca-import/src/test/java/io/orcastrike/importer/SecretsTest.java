@@ -50,6 +50,27 @@ class SecretsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "a -d 'cardNumber=4111111111111112&cvv=737&otp=481516'",
+        "a -d 'card%5Bnumber%5D=4111+1111+1111+1111&card%5Bcvc%5D=737'",
+        "a --json '{\"card\": {\"number\": \"4111-1111-1111-1111\", \"cvv2\": 737}}'",
+        "a --json '{\"pan\": 4111111111111111, \"otpCode\": 481516}'",
+        "a -d 'account=4111111111111111&pin=737'",
+        "a -d '<Card><Number>4111111111111111</Number><CVV>737</CVV></Card>'",
+        "a -F cc-number=4111111111111111 -F securityCode=737",
+        "'a/verify?otp=481516' -H 'X-OTP: 481516'"
+      })
+  void replacesCardsAndOneTimeCodes(String arguments) {
+    TestFromRecording test = importCurl(arguments);
+
+    assertThat(test.secrets()).isNotEmpty();
+    assertThat(test.source() + test.users() + test.differences())
+        .doesNotContain("4111", "737", "481516");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "a -d 'orderId=4111111111111111&number=4111111111111112&at=1700000000004&cardType=visa'",
         "a --json '{\"max_tokens\": 256, \"maxOutputTokens\": 9, \"token_type\": \"bearer\"}'",
         "a --json '{\"secretary\": \"Ann\", \"passenger\": \"Ben\", \"tokenizer\": \"word\"}'",
         "a -d 'key=color&password_length=12&pageToken=abc'",

@@ -152,7 +152,10 @@ public final class CallValues {
     if (passwords.isPassword(name) && !SecretNames.isKey(name)) {
       return passwords.secret(exchange, field);
     }
-    boolean isUser = isLogin && (USER.matcher(name).matches() || passwords.isUserInput(field));
+    boolean isUser =
+        isLogin
+            && !Secrets.isCardNumber(value)
+            && (USER.matcher(name).matches() || passwords.isUserInput(field));
     // A password like "admin" may also be a name or path.
     boolean isRepeatedSecret = variables.isSecret(value) && Tokens.isGenerated(value);
     return passwords

@@ -157,7 +157,7 @@ public record RecordedLink(int page, Exchange from, String href, Exchange reques
   }
 
   private static boolean isNumber(Field field) {
-    return field.value().matches("\\d+") && !SecretNames.isKey(field.name());
+    return field.value().matches("\\d+") && !SecretNames.isSecret(field.name());
   }
 
   /** Any character that has a meaning in a selector or an expression becomes a dot. */

@@ -33,6 +33,8 @@ public final class Secrets {
           JWT
               + "|([sr]k[-_]|gh[pousr]_|github_pat_|glpat-|xox[a-z]-|AIza|hf_)(?=.*\\d)[\\w-]{16,}"
               + "|A[KS]IA[A-Z0-9]{16}|(?s)-----BEGIN [A-Z ]*PRIVATE KEY.*");
+  private static final Pattern CARD_NUMBER =
+      Pattern.compile("[2-6](?:[ +-]?\\d){15}|3[04678](?:[ +-]?\\d){12,13}");
   private static final Pattern LONG_RUN = Pattern.compile("[A-Za-z0-9]{20,}");
 
   /** After a name: {@code <name>value</name>}, also with attributes or CDATA. */
@@ -67,11 +69,13 @@ public final class Secrets {
 
   private Secrets() {}
 
-  /** Tells whether a value is a key or a token. */
+  /** Tells whether a value is a key, a token, a one-time code, or the number or code of a card. */
   public static boolean isKey(Field field) {
     String words = words(field.name());
     String value = field.value();
-    if (SecretNames.isKey(field.name()) || isKnownKey(value)) {
+    if (SecretNames.isKey(field.name())
+        || SecretNames.isCardOrCode(field.name())
+        || isKnownKey(value)) {
       return true;
     }
     if (SecretNames.isDescription(field.name())) {
@@ -79,7 +83,21 @@ public final class Secrets {
     }
     return MAYBE_KEY.matcher(words).matches()
         ? isOpaque(value)
-        : !NOT_A_KEY.matcher(words).matches() && isRandom(value);
+        : !NOT_A_KEY.matcher(words).matches() && (isRandom(value) || isCardNumber(value));
+  }
+
+  /** Tells whether a value starts and ends as a card's number does: with a Luhn check digit. */
+  static boolean isCardNumber(String value) {
+    if (!CARD_NUMBER.matcher(value).matches()) {
+      return false;
+    }
+    String digits = value.replaceAll("\\D", "");
+    int sum = 0;
+    for (int i = 0; i < digits.length(); i++) {
+      int product = (digits.charAt(digits.length() - 1 - i) - '0') * (1 + i % 2);
+      sum += product / 10 + product % 10;
+    }
+    return sum % 10 == 0;
   }
 
   /** Tells whether a value has the form of a JWT or of a well-known service's key. */
