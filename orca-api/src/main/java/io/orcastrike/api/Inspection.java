@@ -48,6 +48,11 @@ public final class Inspection {
     return parameters.revealed();
   }
 
+  /** Returns the given values, and the defaults so far, whose names say that they are secrets. */
+  public static Set<String> secretValues(Parameters parameters) {
+    return parameters.secretValues();
+  }
+
   /** Returns how a metric was narrowed; {@link Selector#ALL} if it was not. */
   public static Selector selector(Metric metric) {
     return ((AbstractMetric) metric).selector();

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toUnmodifiableSet;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.ParameterNames;
+import io.orcastrike.api.internal.SecretNames;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  * and {@code base-url} both find {@code BASE_URL}. If that finds several values that differ, the
  * call throws {@link ParameterException}. An empty value is empty text, not a missing value.
  *
+ * <p>A value whose name says that it is a secret, such as {@code db.password} or {@code apiKey}, is
+ * masked in Orca's output, and so is its default. Unlike a {@link #secret}, it is sent to the
+ * drones.
+ *
  * <p>Safe for use by many threads.
  */
 public final class Parameters {
@@ -34,10 +39,13 @@ public final class Parameters {
   private final Map<String, ParameterInfo> asked = new ConcurrentHashMap<>();
   private final Map<String, Secret> secretsByName = new ConcurrentHashMap<>();
   private final AtomicReference<Set<Secret>> revealed = new AtomicReference<>(Set.of());
+  private final AtomicReference<Set<String>> secretValues;
 
   private Parameters(Map<String, String> values, Function<String, Optional<String>> secrets) {
     this.values = Map.copyOf(values);
     this.secrets = secrets;
+    this.secretValues =
+        new AtomicReference<>(SecretNames.secrets(values).collect(toUnmodifiableSet()));
   }
 
   /** Returns parameters with values and no secrets. */
@@ -131,12 +139,17 @@ public final class Parameters {
                 () ->
                     ParameterException.ofMissingSecret(
                         name, "secret \"%s\" is missing or empty".formatted(name)));
-    revealed.updateAndGet(
-        before -> Stream.concat(before.stream(), Stream.of(secret)).collect(toUnmodifiableSet()));
+    revealed.updateAndGet(before -> with(before, secret));
     return secret;
   }
 
-  /** Returns every value given, sorted by name; secrets are not among them. */
+  private static <T> Set<T> with(Set<T> set, T added) {
+    return Stream.concat(set.stream(), Stream.of(added)).collect(toUnmodifiableSet());
+  }
+
+  /**
+   * Returns every value given, sorted by name and not masked; {@link #secret}s are not among them.
+   */
   public Map<String, String> given() {
     return new TreeMap<>(values);
   }
@@ -151,6 +164,10 @@ public final class Parameters {
     return revealed.get();
   }
 
+  Set<String> secretValues() {
+    return secretValues.get();
+  }
+
   List<ParameterInfo> described() {
     return List.copyOf(new TreeMap<>(asked).values());
   }
@@ -163,6 +180,8 @@ public final class Parameters {
       Optional<String> text = Optional.ofNullable(otherwise).map(Parameters::format);
       var info = new ParameterInfo(name, type, required, text);
       asked.merge(name, info, (first, later) -> required ? later : first);
+      text.filter(value -> SecretNames.isSecret(name, value))
+          .ifPresent(value -> secretValues.updateAndGet(before -> with(before, value)));
     }
   }
 
@@ -196,7 +215,8 @@ public final class Parameters {
                 return parser.apply(value.strip());
               } catch (IllegalArgumentException | DateTimeException | ArithmeticException e) {
                 throw new ParameterException(
-                    "parameter \"%s\" must be %s, was \"%s\"".formatted(name, type, value));
+                    "parameter \"%s\" must be %s, was \"%s\""
+                        .formatted(name, type, SecretNames.masked(name, value)));
               }
             })
         .orElse(otherwise);

@@ -2,6 +2,7 @@ package io.orcastrike.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.Map;
@@ -21,6 +22,12 @@ class ParametersTest {
 
   private static void refuses(ThrowingCallable question, String message) {
     assertThatExceptionOfType(ParameterException.class).isThrownBy(question).withMessage(message);
+  }
+
+  @Test
+  void masksASecretOfTheWrongType() {
+    assertThatThrownBy(() -> Parameters.of(Map.of("PIN", "12x4")).integer("pin", 0))
+        .hasMessageEndingWith("was \"***\"");
   }
 
   @Test

@@ -3,8 +3,9 @@ package io.orcastrike.core;
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.ParameterException;
 import io.orcastrike.api.Users;
-import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.api.internal.ParameterNames;
+import io.orcastrike.api.internal.SecretNames;
+import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.core.DebugRun.NoSuchIterationException;
 import io.orcastrike.core.internal.bundle.BundleLock;
 import io.orcastrike.core.internal.load.PlanOverrides;
@@ -58,11 +59,10 @@ record EarlierIteration(RunReport run, String workload, long number) {
     Map<String, String> parameters = new HashMap<>(run.info().parameters());
     for (Map.Entry<String, String> recorded : new TreeMap<>(parameters).entrySet()) {
       String name = recorded.getKey();
-      boolean isMasked = !Addresses.credentials(recorded.getValue()).isEmpty();
+      boolean isMasked = recorded.getValue().contains(Tokens.MASK);
       if (isMasked && ParameterNames.find(name, asked.parameters().keySet()).isEmpty()) {
         throw new ParameterException(
-            "parameter \"%s\" must be given again, because the result omits its credentials"
-                .formatted(name));
+            "parameter \"%s\" must be given again, because the result masks it".formatted(name));
       }
     }
     ParameterNames.override(parameters, asked.parameters());
@@ -165,12 +165,12 @@ record EarlierIteration(RunReport run, String workload, long number) {
               + BundleLock.differences(found, run.info().lock()));
     }
     Map<String, String> recorded = run.info().parameters();
-    new TreeMap<>(given)
+    SecretNames.masked(given)
         .forEach(
             (name, value) -> {
               if (ParameterNames.find(name, recorded.keySet()).stream()
                   .map(recorded::get)
-                  .noneMatch(Addresses.maskPasswords(value)::equals)) {
+                  .noneMatch(value::equals)) {
                 warnings.add("parameter \"%s\" differs from the run's".formatted(name));
               }
             });

@@ -13,7 +13,8 @@ import java.util.Optional;
  *
  * @param address finds exactly this build of the test
  * @param parameters those that {@code plan} read, sorted by name. Secrets are not among them, and
- *     are masked in defaults, as are the passwords in URLs.
+ *     are masked in defaults, as are the passwords in URLs and the default of a name like {@code
+ *     password}.
  * @param missing the required parameter that stopped {@code plan}, which may read more once it is
  *     given
  * @param missingSecret the name of the secret that stopped {@code plan}. It cannot be given as a

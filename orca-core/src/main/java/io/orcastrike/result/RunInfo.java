@@ -62,7 +62,7 @@ public interface RunInfo {
   /** Returns the sorted names of the workloads and scenarios selected to run; empty for all. */
   List<String> only();
 
-  /** Returns the parameters as given, with passwords in URLs masked. */
+  /** Returns the parameters as given, with passwords and keys masked. */
   Map<String, String> parameters();
 
   /** Returns the tags as given, for finding runs again. */

@@ -60,7 +60,7 @@ final class Trailers {
   }
 
   private static String value(Metadata trailers, String name) {
-    if (Tokens.isHeader(name)) {
+    if (Tokens.isName(name)) {
       return Tokens.MASK;
     }
     if (name.endsWith(Metadata.BINARY_HEADER_SUFFIX)) {

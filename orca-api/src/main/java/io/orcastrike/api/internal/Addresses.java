@@ -1,5 +1,6 @@
 package io.orcastrike.api.internal;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -37,16 +38,10 @@ public final class Addresses {
           "(?<=://)(?:[^/\\s]+|[^/:@\\[\\s]*:(?!\\d+[/,;\\s])[^@]+)(?=@)"
               + "|(?i)(?<=jdbc:oracle:\\w{3,4}:)[^@].*(?=@)");
 
-  /** A bare {@code key} or {@code token} is left out, since it often selects a record or a page. */
-  private static final String SECRET_NAME =
-      "([\\w.-]*(?:password|pwd|secret|id_token"
-          + "|(?:api|access|auth|secret|refresh|private|session|security|subscription|account)"
-          + "[_-]?(?:key|token))=)";
-
-  /** A credential in a query, or among options that semicolons separate and braces may quote. */
-  private static final Pattern PASSWORD_OPTION =
+  /** An option of a query, or one of those that semicolons separate and braces may quote. */
+  private static final Pattern OPTION =
       Pattern.compile(
-          "(?i)(?<=[?&])" + SECRET_NAME + "[^&]+" + "|(?<=;)" + SECRET_NAME + "(?:\\{.*}|[^;]+)");
+          "(?<=[?&;])([\\w.-]{1,100}+)=(?=((?<=[?&][\\w.-]{1,100}=)[^&]+|\\{.*}|[^;]+))");
 
   private static final Pattern SERVER =
       Pattern.compile(
@@ -106,12 +101,24 @@ public final class Addresses {
   public static List<String> credentials(String value) {
     Stream<String> logins =
         matches(LOGIN, maskOptions(value)).map(login -> login.contains(":") ? login : login + "@");
-    return Stream.concat(logins, matches(PASSWORD_OPTION, value)).toList();
+    return Stream.concat(logins, secretOptions(value)).toList();
   }
 
   /** Options are masked first, since an {@code @} in one would look like the end of a login. */
   private static String maskOptions(String value) {
-    return PASSWORD_OPTION.matcher(value).replaceAll("$1$2" + MASK);
+    return secretOptions(value)
+        .reduce(
+            value, (rest, option) -> rest.replace(option, option.split("=", 2)[0] + "=" + MASK));
+  }
+
+  /** Returns the longest first, in case one contains another. */
+  private static Stream<String> secretOptions(String value) {
+    return OPTION
+        .matcher(value)
+        .results()
+        .filter(option -> SecretNames.isSecret(option.group(1), option.group(2)))
+        .map(option -> option.group() + option.group(2))
+        .sorted(Comparator.comparingInt(String::length).reversed());
   }
 
   private static Stream<String> matches(Pattern pattern, String text) {

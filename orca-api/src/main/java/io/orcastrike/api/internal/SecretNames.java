@@ -1,8 +1,12 @@
 package io.orcastrike.api.internal;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The names that say that their value is a secret, such as {@code DB_PASSWORD}, {@code apiKey} or
@@ -18,7 +22,7 @@ public final class SecretNames {
           + "|(?:api|access|account|app|auth|client|encryption|hmac|license|master|private|refresh"
           + "|security|session|signing|ssh|subscription)_key|^x-.*-key";
   private static final String CARD_OR_CODE =
-      "(?:card|~cc)_(?:number|num|no)|(?:credit|debit)_card|card\\]?\\[number|~pan|cv[vc]|~csc"
+      "(?:card|~cc)_(?:number|num|no)|(?:credit|debit)_card|card\\]?\\[number|cv[vc]"
           + "|~[th]?otp|(?:card|security|verification|one_time|mfa|2fa|two_factor|sms)_code";
   private static final String END =
       "(?:_(?:key|value|code|confirm\\w*|repeat|again|\\d++)){0,3}]?$";
@@ -29,9 +33,19 @@ public final class SecretNames {
   private static final Pattern DESCRIPTIONS =
       compile(
           "^(?:max|min|num|total)~|(?:page|next|continuation|sync|~per)_token$|idempotency"
-              + "|(?:type|hint|length|size|count|limit|policy|strength|required|enabled|expir\\w+"
-              + "|url|uri|name|file|path|folder|rate|ratio|share|percent|weight|users|rounds"
+              + "|(?:~|(?<=password))(?:type|hint|length|size|count|limit|policy|strength|required|enabled|expir\\w+"
+              + "|url|uri|(?:user|file)?name|file|path|folder|rate|ratio|share|percent|weight|users|rounds"
               + "|iterations|timeout|ttl|seconds|algorithm|encoder)]?$");
+
+  /** A value that is a switch or a file, as in {@code useToken=true}. */
+  private static final Pattern SETTING =
+      Pattern.compile("|true|false|[\\w./-]+\\.(?:csv|json|pem|p12|jks)");
+
+  /** The answers for the first names, since the same headers and fields come with every call. */
+  private static final Map<String, Boolean> ANSWERS = new ConcurrentHashMap<>();
+
+  private static final int MAX_ANSWERS = 1_000;
+  private static final int MAX_NAME_LENGTH = 200;
 
   private SecretNames() {}
 
@@ -45,7 +59,15 @@ public final class SecretNames {
 
   /** Tells whether a name is that of any kind of secret. */
   public static boolean isSecret(String name) {
-    return isPassword(name) || isKey(name) || isCardOrCode(name);
+    String end = name.substring(Math.max(0, name.length() - MAX_NAME_LENGTH));
+    Boolean answer = ANSWERS.get(end);
+    if (answer == null) {
+      answer = isPassword(end) || isKey(end) || isCardOrCode(end);
+      if (ANSWERS.size() < MAX_ANSWERS) {
+        ANSWERS.put(end, answer);
+      }
+    }
+    return answer;
   }
 
   /**
@@ -53,7 +75,7 @@ public final class SecretNames {
    */
   public static boolean isSecret(String name, String value) {
     return isSecret(name)
-        && !value.matches("|true|false")
+        && !SETTING.matcher(value).matches()
         && !(name.equalsIgnoreCase("auth") && value.matches("[a-z]{1,8}2?"));
   }
 
@@ -85,10 +107,33 @@ public final class SecretNames {
     return isSecret(name, value) ? Tokens.MASK : Addresses.maskPasswords(value);
   }
 
-  /** Returns parameters for output, sorted by name. Masking them again changes nothing. */
+  /** Returns a word of a command for output, which may set a parameter as {@code name=value}. */
+  public static String maskedArgument(String word) {
+    int at = word.indexOf('=', word.startsWith("--param=") ? "--param=".length() : 0);
+    return at > 0
+            && isSecret(
+                word.substring(0, at).replaceFirst("^--param=|^-Dorca\\.param\\.", ""),
+                word.substring(at + 1))
+        ? word.substring(0, at + 1) + Tokens.MASK
+        : Addresses.maskPasswords(word);
+  }
+
+  /**
+   * Returns parameters for output, sorted by name. A secret is also masked within the other values,
+   * unless it is a {@linkplain Tokens#isWord word}. Masking them again changes nothing.
+   */
   public static Map<String, String> masked(Map<String, String> parameters) {
     Map<String, String> shown = new TreeMap<>(parameters);
-    shown.replaceAll(SecretNames::masked);
+    List<String> secrets = secrets(parameters).filter(each -> !Tokens.isWord(each)).toList();
+    shown.replaceAll(
+        (name, value) -> Tokens.maskExact(masked(name, value), UnaryOperator.identity(), secrets));
     return shown;
+  }
+
+  /** Returns the values of those parameters that are secrets. */
+  public static Stream<String> secrets(Map<String, String> parameters) {
+    return parameters.entrySet().stream()
+        .filter(each -> isSecret(each.getKey(), each.getValue()))
+        .map(Map.Entry::getValue);
   }
 }

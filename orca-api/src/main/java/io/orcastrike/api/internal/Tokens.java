@@ -1,8 +1,11 @@
 package io.orcastrike.api.internal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Base64;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
@@ -13,16 +16,13 @@ import java.util.stream.Stream;
 /**
  * Masks what a server or an exception has said.
  *
- * <p>Besides the tokens that it is given, it recognises JWTs, and the values of fields whose names
- * end in {@code token}, {@code jwt}, {@code api key} or, in JSON, {@code authorization}. A token
- * has no white space, so the message in {@code "token": "is missing"} stays readable.
+ * <p>Besides the tokens that it is given, it recognises JWTs, and the values of fields that have a
+ * {@linkplain SecretNames secret's name}. Here a token is any such value, a password too. A message
+ * in such a field, as in {@code "token": "is missing"}, stays readable.
  */
 public final class Tokens {
   /** What takes the place of a token. */
   public static final String MASK = "***";
-
-  /** A regular expression for the end of a field's name. */
-  public static final String NAME = "(?i:token|jwt|api[_-]?key)";
 
   /** A shorter token, as of a stub, would match too much other text. */
   private static final int MIN_LENGTH = 6;
@@ -31,67 +31,75 @@ public final class Tokens {
   private static final int MAX_LENGTH = 1_000;
 
   private static final Pattern SPECIAL = Pattern.compile("[^\\w.-]");
-  private static final Pattern NAMED = Pattern.compile("(?s).*" + NAME);
+  private static final Pattern WORD =
+      Pattern.compile("(?s).{1,5}|[A-Z]?[a-z]{1,10}|[A-Z]{1,10}|\\d{1,8}");
+
+  /** A name, and what separates it from a value. */
+  private static final String LEAD = "(?<![\\w-])([\\w-]++)((?:[\\s\"'\\\\:=>\\[\\]]|%3D){1,10}+)";
+
+  /** The names under which validators repeat what they were given. */
+  private static final Pattern INPUT = Pattern.compile("(?i).*(?:input|value)|was");
 
   /** The login of a URL, but not the example in a hint. */
   private static final Pattern LOGIN = Pattern.compile("://(?!user:password@)[^/\\s\"<>]+@");
 
-  /** What each of the places needs. Most texts lack it, and are searched only once. */
-  private static final Pattern ANY_PLACE = Pattern.compile(NAME + "|eyJ|(?i:authorization)");
-
-  /** In each, group 1 leads up to the token, and group 2 is the token. A text may be cut off. */
-  private static final List<Pattern> PLACES =
-      Stream.of(
-              // JSON, also as the "value" of an object, and JavaScript
-              "(NAME[\"']?\\s*+:\\s*+(?:\\{[^{}]{0,200}?\"value\"\\s*+:)?"
-                  + "\\s*+\"(?:Bearer )?)((?:[^\\s\"\\\\]++|\\\\.?)++)(?=\"|\\z)",
-              "(NAME[\"']?\\s*+:\\s*+'(?:Bearer )?)([^\\s']++)(?='|\\z)",
-              // each string of a JSON list, but not a word such as "invalid"
-              "((?:NAMEs?\"\\s*+:\\s*+\\[|\\G(?!\\A)\"\\s*+,)\\s*+\"(?:Bearer )?)"
-                  + "(?=[^\\s\"]{0,200}?(?:[\\d*]|[A-Za-z]{16}))([^\\s\"]++)(?=\"|\\z)",
-              // a JSON number, but not a small count
-              "(NAME\"\\s*+:\\s*+)(\\d{6,}+)",
-              // JSON within a JSON string
-              "(NAME\\\\\"\\s*+:\\s*+\\\\\")([^\\s\"\\\\]++)",
-              // a header in JSON, as in a socket's login, but not a word such as "declined"
-              "((?i:authorization)\\\\?[\"']?\\s*+:[\\s\\[]*+\\\\?[\"'](?:(?i:Bearer|Basic) "
-                  + "|(?:\\w{1,20} )?(?=[^\\s\"']{0,200}?(?:[\\d*]|[A-Za-z]{16}))))"
-                  + "((?:[^\\s\"'\\\\]++|\\\\[^\"'])++)(?=\\\\?(?:[\"']|\\z))",
-              // XML
-              "(<[\\w:.-]{0,60}?NAME(?:\\s[^<>]{0,500})?(?<!/)>\\s*+(?:<!\\[CDATA\\[)?)"
-                  + "([^\\s<\\]]++)(?=\\s*+(?:<|]|\\z))",
-              // a field or a meta element of HTML, and a part of a multipart form
-              "(NAME[\"']?\\s[^<>]{0,100}?(?:value|content)=[\"'])([^\\s\"'<>]++)(?=[\"']|\\z)",
-              "(NAME\"\\r\\n\\r\\n)(\\S++)(?=\\r\\n--|\\z)",
-              // a query, a form, a cookie or an attribute, but not the {placeholder} of a path
-              "(NAME(?:=[\"']?|%3D))([^\\s\"'&<>;{}]++)",
-              // a JWT, in which a secret may already be masked
-              "((?<![A-Za-z])|(?<=%\\w\\w))(eyJ[\\w.*-]++)")
-          .map(place -> Pattern.compile(place.replace("NAME", NAME)))
-          .toList();
+  /** A JWT, in which a secret may already be masked. */
+  private static final Pattern JWT = Pattern.compile("(?:(?<![A-Za-z])|(?<=%\\w\\w))eyJ[\\w.*-]++");
 
   private Tokens() {}
 
-  /** Tells whether a header, a parameter or a JSON pointer has the name of a token. */
+  /**
+   * Tells whether a header, a field or a JSON pointer has the name of a token. That of a page
+   * counts too, since it may hold anything.
+   */
   public static boolean isName(String name) {
-    return NAMED.matcher(name).matches();
+    return SecretNames.isSecret(name) || endsInToken(name);
   }
 
-  /** Returns the tokens in a text, as they are written there. */
+  /** Tells whether a header or a field holds a token. */
+  public static boolean isSecret(String name, String value) {
+    return SecretNames.isSecret(name, value) || endsInToken(name);
+  }
+
+  private static boolean endsInToken(String name) {
+    return name.regionMatches(true, name.length() - "token".length(), "token", 0, "token".length());
+  }
+
+  /**
+   * Tells whether a secret could as well be ordinary text, as {@code test} or {@code 123456} could.
+   */
+  public static boolean isWord(String secret) {
+    return WORD.matcher(secret).matches();
+  }
+
+  /** Returns the tokens in a text that a client has sent, as they are written there. */
   public static Stream<String> find(String text) {
-    return placesFor(text).stream()
-        .flatMap(place -> place.matcher(text).results())
-        .map(at -> at.group(2));
+    Stream<String> named = SecretField.in(text).stream().map(SecretField::value);
+    return text.contains("eyJ")
+        ? Stream.concat(named, JWT.matcher(text).results().map(MatchResult::group))
+        : named;
   }
 
-  /** Tells whether a header of this name holds a token. */
-  public static boolean isHeader(String name) {
-    return name.toLowerCase(Locale.ROOT).endsWith("authorization") || isName(name);
-  }
-
-  /** Returns the token in a header, without a scheme such as Bearer; empty for other headers. */
+  /**
+   * Returns the token in a header, without a scheme such as Bearer; empty for other headers, and
+   * for a password that is a word.
+   */
   public static Optional<String> inHeader(String name, String value) {
-    return isHeader(name) ? Optional.of(value.substring(value.indexOf(' ') + 1)) : Optional.empty();
+    boolean isToken = isSecret(name, value) && !(isWord(value) && SecretNames.isPassword(name));
+    return isToken ? Optional.of(value.substring(value.indexOf(' ') + 1)) : Optional.empty();
+  }
+
+  /** Returns the token of an Authorization header, and the password or key that it encodes. */
+  public static List<String> inAuthorization(String authorization) {
+    String token = authorization.substring(authorization.indexOf(' ') + 1);
+    try {
+      String pair = new String(Base64.getDecoder().decode(token), UTF_8);
+      return authorization.startsWith("Bearer ") || !pair.contains(":")
+          ? List.of(token)
+          : List.of(token, pair.substring(pair.indexOf(':') + 1));
+    } catch (IllegalArgumentException e) {
+      return List.of(token); // it is not Base64
+    }
   }
 
   /**
@@ -102,15 +110,21 @@ public final class Tokens {
    * @param secrets masks the test's secrets
    */
   public static String mask(String text, UnaryOperator<String> secrets, List<String> known) {
-    String masked = maskExact(text, secrets, known);
-    for (Pattern place : placesFor(masked)) {
-      masked = place.matcher(masked).replaceAll("$1" + MASK);
-    }
+    String masked = maskFields(maskExact(text, secrets, known));
+    masked = masked.contains("eyJ") ? JWT.matcher(masked).replaceAll(MASK) : masked;
     return masked.contains("@") ? LOGIN.matcher(masked).replaceAll("://" + MASK + "@") : masked;
   }
 
-  private static List<Pattern> placesFor(String text) {
-    return ANY_PLACE.matcher(text).find() ? PLACES : List.of();
+  private static String maskFields(String text) {
+    StringBuilder masked = new StringBuilder();
+    int copied = 0;
+    for (SecretField field : SecretField.in(text)) {
+      if (!field.isMessage()) {
+        masked.append(text, copied, field.start()).append(MASK);
+        copied = field.start() + field.value().length();
+      }
+    }
+    return copied == 0 ? text : masked.append(text, copied, text.length()).toString();
   }
 
   /** Masks only secrets and known tokens, in a text that will pass {@link #mask} later. */
@@ -123,6 +137,20 @@ public final class Tokens {
     return replace(masked.contains(MASK) ? known.stream().map(secrets) : known.stream(), masked);
   }
 
+  /**
+   * As {@link #maskExact}, and also masks the values that were given or sent under a secret's name.
+   * One that is a {@linkplain #isWord word} is masked only where it seems to be that value.
+   */
+  public static String maskNamed(
+      String text, UnaryOperator<String> secrets, List<String> known, Collection<String> named) {
+    Stream<String> exact =
+        Stream.concat(known.stream(), named.stream().filter(each -> !isWord(each)));
+    return named.stream()
+        .filter(each -> isWord(each) && text.contains(each))
+        .distinct()
+        .reduce(maskExact(text, secrets, exact.toList()), Tokens::replaceWord);
+  }
+
   /** Replaces the longest first, in case one token contains another. */
   private static String replace(Stream<String> tokens, String text) {
     return tokens
@@ -132,6 +160,25 @@ public final class Tokens {
         .reduce(
             text,
             (rest, token) -> pattern(token).matcher(rest.replace(token, MASK)).replaceAll(MASK));
+  }
+
+  /**
+   * Replaces a word where it follows a secret's name, or is a rejected input. A longer word is also
+   * replaced wherever it stands alone, unless it is itself such a name, as {@code secret} is.
+   */
+  private static String replaceWord(String text, String word) {
+    String whole = Pattern.quote(word) + "(?![\\w/-]|\\.\\w)";
+    String masked =
+        Pattern.compile(LEAD + whole)
+            .matcher(text)
+            .replaceAll(
+                at ->
+                    isName(at.group(1)) || INPUT.matcher(at.group(1)).matches()
+                        ? "$1$2" + MASK
+                        : "$0");
+    return word.length() < MIN_LENGTH || isName(word)
+        ? masked
+        : masked.replaceAll("(?<![\\w/.-])" + whole, MASK);
   }
 
   /** A cheap test: the text is long enough, and has the token's start if nothing escapes that. */

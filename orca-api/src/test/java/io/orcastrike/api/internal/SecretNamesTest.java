@@ -2,6 +2,7 @@ package io.orcastrike.api.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +11,7 @@ class SecretNamesTest {
   void recognisesSecretsInAnySpelling() {
     String names =
         """
-        password db.password DB_PASSWORD PGPASSWORD password2 passwordConfirmation password.admin
+        password db.password DB_PASSWORD PGPASSWORD password2 passwordConfirmation password.account
         user[password] passwd pwd dbpass db-pass pw userPin passphrase MINIO_SECRET api-key apiKey
         APIKEY X-Api-Key clientSecret AWS_SECRET_ACCESS_KEY secret_key accessToken token token2 jwt
         privateKey signing-key credentials basicAuth Authorization JSESSIONID sessionCookie
@@ -42,5 +43,20 @@ class SecretNamesTest {
     assertThat(SecretNames.masked(Map.of("api-key", "k", "auth", "a:b", "db", "db://a:b@host")))
         .isEqualTo(masked);
     assertThat(SecretNames.masked(masked)).isEqualTo(masked);
+  }
+
+  @Test
+  void masksASecretWithinOtherParametersUnlessItIsAWord() {
+    assertThat(SecretNames.masked(Map.of("token", "a1b2c3", "url", "/a1b2c3/test", "pw", "test")))
+        .containsEntry("url", "/***/test");
+  }
+
+  @Test
+  void masksTheArgumentsThatSetSecrets() {
+    assertThat(
+            List.of("pw=a=b", "--param=token=a", "-Dorca.param.pin=1", "-Dorca.param.maxToken=1"))
+        .map(SecretNames::maskedArgument)
+        .containsExactly(
+            "pw=***", "--param=token=***", "-Dorca.param.pin=***", "-Dorca.param.maxToken=1");
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TokensTest {
@@ -35,7 +36,12 @@ class TokensTest {
         "40{\"authorization\": \"X\"}",
         "[\"{\\\"Authorization\\\":\\\"Basic X\\\"}\"]",
         "{headers: {Authorization: 'ApiKey X",
-        "Login{token=X}"
+        "Login{token=X}",
+        "{\"input\": {\"email\": \"ann@shop\", \"password\": \"X\"}}",
+        "name=ann&user%5Bpassword%5D=X&cvv=X",
+        "<input type=password name=new_password value='X'>",
+        "{\"query\": \"mutation { logIn(password: \\\"X\\\") }\"}",
+        "no session for JSESSIONID=X; theme=dark"
       })
   void masksOnlyTheToken(String text) {
     assertThat(mask(text.replace("X", "a1/b+c!="))).isEqualTo(text.replace("X", "***"));
@@ -45,6 +51,22 @@ class TokensTest {
   void findsABearerTokenThatLooksLikeAWord() {
     assertThat(Tokens.find("{\"Authorization\":\"Bearer swordfish\"}"))
         .containsExactly("swordfish");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          test     | bad password test for the test user       | bad password *** for the test user
+          test     | {"env":"test","input":"test"} /test       | {"env":"test","input":"***"} /test
+          abc      | rejected value [abc] of abc               | rejected value [***] of abc
+          password | wrong password: {"password":"password"}   | wrong password: {"password":"***"}
+          postgres | postgres is too common, see /postgres/faq | *** is too common, see /postgres/faq
+          123456   | code 123456 of order 1234567              | code *** of order 1234567
+          """)
+  void masksAWordOnlyWhereItIsTheSecret(String word, String text, String masked) {
+    assertThat(Tokens.maskNamed(text, same -> same, List.of(), List.of(word))).isEqualTo(masked);
   }
 
   @Test
@@ -69,6 +91,9 @@ class TokensTest {
         "{\"errors\": {\"token\": [\"invalid\"], \"apiKey\": {\"code\": \"expired\"}}}",
         "{\"authorization\": \"declined\", \"preAuthorization\": \"is missing\"}",
         "{\"authorization\": \"Bearer token expected\", \"authorization_endpoint\": \"/v2\"}",
+        "{\"password\": \"too_short\", \"cvv\": \"Required\", \"otp\": [\"has expired\"]}",
+        "{\"passwordLength\": 128, \"auth\": \"FAILED\"} Wrong password: try again",
+        "GET /login?auth=basic&rememberPassword=true",
         "cannot read keyJson",
         "GET /items?pageToken={page}"
       })

@@ -80,6 +80,16 @@ final class EchoServer implements AutoCloseable {
                 "HTTP/1.1 302 -\r\nLocation: %s\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
                     .formatted(find("X-To: (.*)", request.head()))
                     .getBytes(ISO_8859_1));
+        case "/session" ->
+            out.write(
+                "HTTP/1.1 204 -\r\nSet-Cookie: visit=%s\r\nConnection: close\r\n\r\n"
+                    .formatted(Markers.of("session"))
+                    .getBytes(ISO_8859_1));
+        case "/bare" -> { // without the names that give the values away
+          String values =
+              find("Cookie: (.*)", request.head()) + " " + request.body().replace("password", "x");
+          answer(out, 422, "text/html", "<html><p>Too common: " + values.replace("&", "&amp;"));
+        }
         case "/metrics" -> answer(out, 200, "text/plain", "process_cpu_usage 0.5\n");
         case "/v1/metrics" -> answer(out, 200, "application/x-protobuf", "");
         case "/orders" -> answer(out, 200, "application/json", request.body());

@@ -212,6 +212,74 @@ class SecretsTest {
   }
 
   @Test
+  void parametersAndRepeatedPasswordsAreMasked() throws IOException {
+    String options = plantParameters();
+
+    String printed = run("run Unmarked.java --http-log log --request-log requests" + options);
+
+    Map<String, String> outputs = Markers.files(folder);
+    outputs.put("run", printed);
+    for (String command :
+        List.of(
+            "check Unmarked.java --once -v --config settings.yaml --param api-key="
+                + Markers.of("flag")
+                + " --param pw=test",
+            "run Unmarked.java --show-config" + options,
+            "run Unmarked.java --parm password=" + Markers.of("typo"))) {
+      outputs.put("command " + outputs.size(), run(command));
+    }
+    assertMasked(outputs);
+    assertThat(printed).contains("(your command, with --seed").doesNotContain("--param");
+    assertThat(outputs.get("log")).contains("Cookie: visit=***", "POST /orders");
+    assertThat(run("check Unmarked.java --from out --iteration load:1"))
+        .contains("parameter \"api-key\" must be given again");
+  }
+
+  @Test
+  void parametersAndRepeatedPasswordsAreMaskedOnASwarm() throws Exception {
+    String options = plantParameters();
+    try (RedisServer redis = RedisServer.start();
+        FaultyElasticsearch elasticsearch = FaultyElasticsearch.start()) {
+      environment.put("ORCA_ON", "redis://" + redis.hostAndPort());
+      environment.put("ORCA_SINK", "elasticsearch:" + elasticsearch.url());
+      environment.put("ORCA_OTLP", server.url());
+      try (SwarmProcess drone = start("drone --accept-inline --runs 1 --request-log requests -v");
+          SwarmProcess leader = start("lead Unmarked.java --quorum 1" + options)) {
+        assertThat(leader.awaitEnd()).as(leader.err()).isEqualTo(99);
+        drone.awaitEnd();
+      }
+
+      Map<String, String> outputs = Markers.files(folder);
+      outputs.put("elasticsearch", elasticsearch.documents().toString());
+      outputs.put("otlp", server.bodies("/v1/metrics"));
+      assertMasked(outputs);
+    }
+  }
+
+  /** Sets secret parameters in each way, and returns the options of a run that has them all. */
+  private String plantParameters() throws IOException {
+    Files.copy(PLANTED.resolveSibling("Unmarked.java"), folder.resolve("Unmarked.java"));
+    Files.writeString(folder.resolve("settings.yaml"), "param:\n  token: " + Markers.of("file"));
+    environment.put("ORCA_PARAM_DB_PASSWORD", Markers.of("variable"));
+    environment.put("GITHUB_STEP_SUMMARY", folder.resolve("job.md").toString());
+    return " --max-lag 1m --out out --baseline kept -v --config settings.yaml --param pw=test"
+        + " --param max-tokens=200 --param api-key="
+        + Markers.of("flag");
+  }
+
+  private void assertMasked(Map<String, String> outputs) {
+    outputs.keySet().removeAll(List.of("Unmarked.java", "settings.yaml"));
+    Markers.assertNoneIn(outputs);
+    assertThat(outputs).containsKeys("job.md", "out/kept-journal");
+    assertThat(Markers.in(server.received())).contains("flag", "json", "form", "part", "session");
+    assertThat(outputs.get("out/result.json"))
+        .contains("test login", "GET /keys/***", "Too common: visit=***", "with *** and ***")
+        .containsPattern("\"max-tokens\" ?: ?\"200\"")
+        .doesNotContain("pw=test");
+    assertThat(outputs.get("out/report.html")).doesNotContain("--param");
+  }
+
+  @Test
   void whatAGrpcServerQuotesIsMaskedWhole() throws IOException {
     String libraries = DocPage.read("docs/guides/grpc.md").imports();
     Files.writeString(

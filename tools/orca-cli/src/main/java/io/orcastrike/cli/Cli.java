@@ -1,6 +1,7 @@
 package io.orcastrike.cli;
 
 import io.orcastrike.api.internal.Addresses;
+import io.orcastrike.api.internal.SecretNames;
 import io.orcastrike.cli.command.AclCommand;
 import io.orcastrike.cli.command.CheckCommand;
 import io.orcastrike.cli.command.CompareCommand;
@@ -295,7 +296,7 @@ final class Cli {
     return Verdict.USAGE.exitCode();
   }
 
-  /** Masks the addresses among the arguments that picocli quotes. */
+  /** Masks the addresses and the secret parameters among the arguments that picocli quotes. */
   private static String withoutCredentials(ParameterException exception, String[] arguments) {
     // A misplaced argument may be meant for --sink, and have a secret in its path.
     UnaryOperator<String> mask =
@@ -309,6 +310,7 @@ final class Cli {
       if (ADDRESS.matcher(value).find()) {
         masked = masked.replace(value, mask.apply(value));
       }
+      masked = masked.replace(argument, SecretNames.maskedArgument(argument));
     }
     return masked;
   }

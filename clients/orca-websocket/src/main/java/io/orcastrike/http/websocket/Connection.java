@@ -16,6 +16,7 @@ import io.orcastrike.http2.internal.WebSocketChannel;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
@@ -103,7 +104,7 @@ final class Connection implements WebSocketChannel.Events {
       Settings settings,
       Iteration iteration,
       Set<Connection> open) {
-    this.mask = text -> Tokens.maskExact(text, mask, sent.tokens());
+    this.mask = text -> Tokens.maskNamed(text, mask, List.of(), sent.tokens());
     this.channel = channel;
     this.settings = settings;
     this.open = open;

@@ -3,11 +3,11 @@ package io.orcastrike.http.websocket;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.http.JsonCodec;
 import io.orcastrike.http.JsonText;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * A STOMP frame, whose body can be read as JSON.
@@ -16,8 +16,6 @@ import java.util.regex.Pattern;
  */
 @Experimental
 public final class StompFrame extends JsonText {
-  private static final Pattern CREDENTIAL = Pattern.compile("(?i)passcode|.*authorization");
-
   private final String command;
   private final Map<String, String> headers;
   private final byte[] body;
@@ -72,7 +70,7 @@ public final class StompFrame extends JsonText {
     StringBuilder text = new StringBuilder(command).append('\n');
     headers.forEach(
         (name, value) ->
-            text.append(name + ":" + (CREDENTIAL.matcher(name).matches() ? "***" : value) + "\n"));
+            text.append(name + ":" + (Tokens.isName(name) ? Tokens.MASK : value) + "\n"));
     return text.append('\n').append(text()).toString();
   }
 }

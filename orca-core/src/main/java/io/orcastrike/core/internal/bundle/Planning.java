@@ -7,12 +7,11 @@ import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
-import io.orcastrike.api.internal.Addresses;
+import io.orcastrike.api.internal.SecretNames;
 import io.orcastrike.spi.LoadedBundle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 /** Calls a test's {@code plan} method so that the secrets which it reads stay hidden. */
 public final class Planning {
@@ -47,7 +46,6 @@ public final class Planning {
   /** Returns the parameters asked for so far, with secrets, tokens and passwords in URLs masked. */
   public static List<ParameterInfo> asked(Parameters parameters) {
     SecretMask mask = new SecretMask(parameters);
-    UnaryOperator<String> shown = text -> Addresses.maskPasswords(mask.quote(text, List.of()));
     return Inspection.asked(parameters).stream()
         .map(
             each ->
@@ -55,7 +53,8 @@ public final class Planning {
                     mask.apply(each.name()),
                     each.type(),
                     each.required(),
-                    each.defaultValue().map(shown)))
+                    each.defaultValue()
+                        .map(text -> SecretNames.masked(each.name(), mask.quote(text, List.of())))))
         .toList();
   }
 

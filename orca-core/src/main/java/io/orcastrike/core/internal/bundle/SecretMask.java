@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -29,8 +28,10 @@ import org.jspecify.annotations.Nullable;
  * its results, so a name that every iteration uses is searched once, and again only after the test
  * has requested another secret.
  *
- * <p>It also masks the {@linkplain Addresses#credentials credentials} in the URLs of parameters.
- * Those are no secrets: they are sent to drones, and {@code setUp} may return them.
+ * <p>It also masks the parameters that have a secret's name, and the {@linkplain
+ * Addresses#credentials credentials} in the URLs of the others. Unlike secrets, those are sent to
+ * drones, and {@code setUp} may return them. A parameter that is an ordinary {@linkplain
+ * Tokens#isWord word} is masked only in {@linkplain #quote quotes}, so that it garbles no name.
  *
  * <p>Safe for use by many threads.
  */
@@ -46,9 +47,10 @@ public final class SecretMask implements UnaryOperator<String> {
   /** When the remembered texts exceed this many characters, they are forgotten. */
   private static final int MAX_REMEMBERED = 250_000;
 
-  private final Supplier<Set<Secret>> requested;
+  private final Parameters parameters;
   private final Search credentials;
   private volatile Known known = new Known(Set.of(), new Search(List.of()));
+  private volatile Named named = new Named(Set.of(), new Search(List.of()));
 
   /** Patterns are slow to compile, and a test may request another secret for each of its users. */
   private final Map<String, SecretPattern> compiled = new ConcurrentHashMap<>();
@@ -89,51 +91,62 @@ public final class SecretMask implements UnaryOperator<String> {
 
   private record Known(Set<Secret> secrets, Search search) {}
 
+  private record Named(Set<String> values, Search search) {}
+
   public SecretMask(Parameters parameters) {
     this(
-        () -> Inspection.revealed(parameters),
+        parameters,
         parameters.given().values().stream()
             .flatMap(value -> Addresses.credentials(value).stream()));
   }
 
-  private SecretMask(Supplier<Set<Secret>> requested, Stream<String> credentials) {
-    this.requested = requested;
+  private SecretMask(Parameters parameters, Stream<String> credentials) {
+    this.parameters = parameters;
     this.credentials = new Search(patterns(credentials.flatMap(SecretMask::withDecoded)));
   }
 
   /** Returns a mask for the credentials of a probe or sink. */
   public static SecretMask of(List<String> credentials) {
-    return new SecretMask(Set::of, credentials.stream());
+    return new SecretMask(Parameters.of(Map.of()), credentials.stream());
   }
 
   /** Returns the token of an Authorization header, and the password or key that it encodes. */
   public static List<String> credentialsIn(@Nullable String authorization) {
-    if (authorization == null) {
-      return List.of();
-    }
-    String token = authorization.substring(authorization.indexOf(' ') + 1);
-    try {
-      String pair = new String(Base64.getDecoder().decode(token), UTF_8);
-      return authorization.startsWith("Bearer ") || !pair.contains(":")
-          ? List.of(token)
-          : List.of(token, pair.substring(pair.indexOf(':') + 1));
-    } catch (IllegalArgumentException e) {
-      return List.of(token); // it is not Base64
-    }
+    return authorization == null ? List.of() : Tokens.inAuthorization(authorization);
   }
 
   @Override
   public String apply(String text) {
-    return credentials.mask(maskSecrets(text));
+    return credentials.mask(maskParameters(maskSecrets(text)));
+  }
+
+  private String maskParameters(String text) {
+    Set<String> values = Inspection.secretValues(parameters);
+    Named current = named;
+    if (!current.values.equals(values)) {
+      current =
+          new Named(
+              values, new Search(patterns(values.stream().filter(each -> !Tokens.isWord(each)))));
+      named = current;
+    }
+    return current.search.mask(text);
   }
 
   /** Masks what a server or an exception has said, which may also hold tokens. */
   public String quote(String text, List<String> tokens) {
-    return Tokens.mask(text, this, tokens);
+    String masked = Tokens.maskNamed(text, this, tokens, Inspection.secretValues(parameters));
+    return Tokens.mask(masked, UnaryOperator.identity(), List.of());
+  }
+
+  /** As {@link #quote(String, List)}, with any mask. */
+  public static String quote(String text, UnaryOperator<String> mask, List<String> tokens) {
+    return mask instanceof SecretMask own
+        ? own.quote(text, tokens)
+        : Tokens.mask(text, mask, tokens);
   }
 
   private String maskSecrets(String text) {
-    Set<Secret> revealed = requested.get();
+    Set<Secret> revealed = Inspection.revealed(parameters);
     if (revealed.isEmpty()) {
       return text;
     }
@@ -219,7 +232,7 @@ public final class SecretMask implements UnaryOperator<String> {
   /** As {@link #finds}, for a host name that has been converted to lower case. */
   public boolean findsInHost(String host) {
     return finds(host)
-        || requested.get().stream()
+        || Inspection.revealed(parameters).stream()
             .map(secret -> secret.reveal().strip().toLowerCase(Locale.ROOT))
             .anyMatch(secret -> !secret.isEmpty() && host.contains(secret));
   }

@@ -2,7 +2,6 @@ package io.orcastrike.core.internal.bundle;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.core.internal.text.TextClipper;
 import java.time.Duration;
@@ -123,7 +122,7 @@ public final class TestCodeRunner {
     String line = AuthorCode.calledIn(thrown).place(List.of(thrown));
     String place = line.isEmpty() ? "" : " (" + line + ")";
     Throwable reason = reason(thrown);
-    String text = Tokens.mask(named(reason) + explanation(reason), mask, List.of());
+    String text = SecretMask.quote(named(reason) + explanation(reason), mask, List.of());
     return TextClipper.clip(text, MAX_LENGTH) + place;
   }
 

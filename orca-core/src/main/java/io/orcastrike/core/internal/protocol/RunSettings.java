@@ -1,6 +1,6 @@
 package io.orcastrike.core.internal.protocol;
 
-import io.orcastrike.api.internal.Addresses;
+import io.orcastrike.api.internal.SecretNames;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.internal.bundle.Sha256;
 import io.orcastrike.core.internal.load.PlanOverrides;
@@ -9,7 +9,6 @@ import io.orcastrike.result.Launch;
 import io.orcastrike.result.LockedFile;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -53,19 +52,17 @@ public record RunSettings(
           "(?<=\\s(['\"])).*?(?=\\1(?:\\s|$))|(?<!\\S)[^\\s'\"](?:\\S*?=(['\"]).*?(?=\\2(?:\\s|$))|\\S*)"
               + "|(?<=['\"])\\S+");
 
-  /** Returns these settings for an output: without the passwords in URLs. */
+  /** Returns these settings for an output: without secret parameters and the passwords in URLs. */
   public RunSettings masked() {
-    Map<String, String> shown = new HashMap<>(parameters);
-    shown.replaceAll((name, value) -> Addresses.maskPasswords(value));
     return RunSettingsBuilder.builder(this)
-        .parameters(shown)
+        .parameters(SecretNames.masked(parameters))
         .launch(launch.map(RunSettings::masked))
         .build();
   }
 
   private static String masked(String command) {
     return WORD.matcher(command)
-        .replaceAll(word -> Matcher.quoteReplacement(Addresses.maskPasswords(word.group())));
+        .replaceAll(word -> Matcher.quoteReplacement(SecretNames.maskedArgument(word.group())));
   }
 
   /**

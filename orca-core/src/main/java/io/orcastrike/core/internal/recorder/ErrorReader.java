@@ -4,11 +4,11 @@ import io.orcastrike.api.RequirementException;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.api.internal.InvalidArgumentException;
-import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.api.internal.UserLeftException;
 import io.orcastrike.api.internal.WaitTimeoutException;
 import io.orcastrike.core.internal.bundle.AuthorCode;
 import io.orcastrike.core.internal.bundle.MissingCode;
+import io.orcastrike.core.internal.bundle.SecretMask;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
@@ -235,7 +235,7 @@ public final class ErrorReader {
 
   /** Returns what a server or an exception has said, with secrets and tokens masked. */
   String quoted(String text) {
-    return Tokens.mask(text, mask, tokens);
+    return SecretMask.quote(text, mask, tokens);
   }
 
   /** Returns the beginning of a text of any length, with its secrets and tokens masked. */

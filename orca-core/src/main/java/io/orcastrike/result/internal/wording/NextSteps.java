@@ -191,7 +191,6 @@ public record NextSteps(RunInfo info) {
   /** Returns the step that repeats an iteration, if the tool can do that. */
   public Optional<List<Line>> repeat(String iteration) {
     return iterationCommand(iteration)
-        .filter(command -> !Launch.isMasked(command))
         .map(
             command ->
                 step(
@@ -199,10 +198,10 @@ public record NextSteps(RunInfo info) {
                     Optional.of(Line.command(command))));
   }
 
-  /** Returns the command that repeats an iteration, if the tool has one. */
+  /** Returns the command that repeats an iteration, if there is one that can be pasted. */
   public Optional<String> iterationCommand(String iteration) {
     return Optional.of(launch().check())
-        .filter(check -> !check.isEmpty())
+        .filter(check -> !check.isEmpty() && !Launch.isMasked(check))
         .map(check -> check + iterationOptions(iteration));
   }
 
@@ -213,12 +212,18 @@ public record NextSteps(RunInfo info) {
   }
 
   /**
-   * Returns the command that repeats the run with the same random choices. Its secrets are masked.
+   * Returns the command that repeats the run with the same random choices, if there is one that can
+   * be pasted.
    */
   public Optional<String> repeatCommand() {
     return Optional.of(launch().run())
-        .filter(run -> !run.isEmpty())
+        .filter(run -> !run.isEmpty() && !Launch.isMasked(run))
         .map(run -> run + scale() + option("seed", Long.toString(info.seed())));
+  }
+
+  /** Returns the {@link #repeatCommand}, or else the option to add to a command with a secret. */
+  public Optional<Line> repeatRun() {
+    return runCommand(option("seed", Long.toString(info.seed())));
   }
 
   private Optional<Line> runCommand(String options) {

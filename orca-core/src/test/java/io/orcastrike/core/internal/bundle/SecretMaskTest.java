@@ -7,6 +7,7 @@ import io.orcastrike.api.Parameters;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -24,6 +25,28 @@ class SecretMaskTest {
   @Test
   void ignoresUnusedSecret() {
     assertThat(mask.apply(SECRET)).isEqualTo(SECRET);
+  }
+
+  @Test
+  void masksParametersAndDefaultsThatAreNamedLikeSecrets() {
+    Parameters given = Parameters.of(Map.of("DB_PASSWORD", "Tr0ub/4dor", "max-tokens", "200000"));
+    SecretMask ofGiven = new SecretMask(given);
+    String text = "GET /Tr0ub%2F4dor/key-4711/200000";
+    assertThat(ofGiven.apply(text)).isEqualTo("GET /***/key-4711/200000");
+
+    assertThat(given.text("apiKey", "key-4711")).isEqualTo("key-4711");
+
+    assertThat(ofGiven.apply(text)).isEqualTo("GET /***/***/200000");
+    assertThat(ofGiven.finds(text)).as("setUp may return it").isFalse();
+  }
+
+  @Test
+  void masksAPasswordThatIsAWordInQuotesButNotInNames() {
+    SecretMask ofWord = new SecretMask(Parameters.of(Map.of("password", "account")));
+
+    assertThat(ofWord.apply("open account")).isEqualTo("open account");
+    assertThat(ofWord.quote("GET /account rejects 'account'", List.of()))
+        .isEqualTo("GET /account rejects '***'");
   }
 
   @Test

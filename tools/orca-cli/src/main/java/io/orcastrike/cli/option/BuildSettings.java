@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.api.internal.ParameterNames;
+import io.orcastrike.api.internal.SecretNames;
 import io.orcastrike.core.internal.bundle.IgnoredSettings;
 import io.orcastrike.result.internal.wording.Commands;
 import java.net.URLDecoder;
@@ -164,7 +165,9 @@ public final class BuildSettings {
         name.matches("orca\\.(args|jvmArgs)")
             || (kind.equals("ADDRESS") && !Addresses.serverOnly(value).equals(value))
             || (kind.contains("URL") && !Addresses.shown(value).equals(value));
-    return mayHoldSecret && !value.isEmpty() ? "***" : Addresses.maskPasswords(value);
+    return mayHoldSecret && !value.isEmpty()
+        ? "***"
+        : SecretNames.masked(name.replaceFirst("^orca\\.param\\.", ""), value);
   }
 
   private static Map<String, String> decode(String lines) {

@@ -1,7 +1,7 @@
 package io.orcastrike.cli.option;
 
-import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.api.internal.SecretNames;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.report.internal.text.TerminalCapabilities;
 import io.orcastrike.report.internal.text.TextStyle;
@@ -56,7 +56,7 @@ public final class ConfigurationPrinter {
     flags.values().removeIf(value -> key.equals("tag") && value.isEmpty());
     flags.forEach(
         (name, value) ->
-            table.row(TextStyle.PLAIN, key + " " + name, shown(option, value), "flag"));
+            table.row(TextStyle.PLAIN, key + " " + name, shown(option, name, value), "flag"));
     configuration
         .map(key, flags.keySet())
         .forEach(
@@ -64,12 +64,12 @@ public final class ConfigurationPrinter {
                 table.row(
                     TextStyle.PLAIN,
                     key + " " + name,
-                    shown(option, value.text()),
+                    shown(option, name, value.text()),
                     value.origin()));
   }
 
-  private static String shown(OptionSpec option, String value) {
-    return Addresses.maskPasswords(Flags.shown(option, value));
+  private static String shown(OptionSpec option, String name, String value) {
+    return SecretNames.masked(name, Flags.shown(option, value));
   }
 
   private static String value(OptionSpec option) {

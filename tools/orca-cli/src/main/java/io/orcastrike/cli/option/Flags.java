@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.api.internal.SecretNames;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.result.internal.wording.Commands;
 import java.time.Duration;
@@ -27,7 +28,7 @@ final class Flags {
    */
   static <T> String of(T options, T defaults, String... except) {
     return words(options, defaults, except).stream()
-        .map(word -> " " + Commands.quote(Addresses.maskPasswords(word)))
+        .map(word -> " " + Commands.quote(SecretNames.maskedArgument(word)))
         .collect(joining());
   }
 

@@ -1,6 +1,6 @@
 package io.orcastrike.cli.option;
 
-import io.orcastrike.api.internal.Addresses;
+import io.orcastrike.api.internal.SecretNames;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.core.Orca;
 import io.orcastrike.result.internal.wording.Commands;
@@ -83,7 +83,7 @@ public final class LoadOptions {
   }
 
   private void addParameter(String name, Configuration.Value value) {
-    boolean hasPassword = !Addresses.maskPasswords(value.text()).equals(value.text());
+    boolean hasPassword = !SecretNames.masked(name, value.text()).equals(value.text());
     parameters.put(name, value.text());
     if (hasPassword && value.isVariable()) {
       hidden.add(name);

@@ -3,6 +3,7 @@ package io.orcastrike.report.internal.html;
 import static io.orcastrike.result.internal.wording.Commands.quote;
 
 import io.orcastrike.report.internal.format.HtmlWriter;
+import io.orcastrike.result.Launch;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.internal.wording.NextSteps;
 
@@ -33,6 +34,9 @@ final class RerunSection {
   /** Returns the command that repeats one iteration. */
   static String command(RunInfo info, String iteration) {
     NextSteps steps = new NextSteps(info);
+    if (Launch.isMasked(info.launch().check())) {
+      return "(your command that checks the test, with" + steps.iterationOptions(iteration) + ")";
+    }
     String test = hasAddress(info) ? quote(info.test()) : "TEST";
     return steps
         .iterationCommand(iteration)

@@ -7,7 +7,7 @@ import io.orcastrike.report.internal.answer.TrialFigures;
 import io.orcastrike.report.internal.capacity.CapacitySearchResult;
 import io.orcastrike.report.internal.capacity.DecidingRuns;
 import io.orcastrike.report.internal.table.TrialTable;
-import io.orcastrike.result.Answer.Line;
+import io.orcastrike.result.internal.wording.NextSteps;
 import java.util.List;
 
 /** The tables of a capacity search as text. */
@@ -21,8 +21,8 @@ public record CapacityText(CapacitySearchResult search, DecidingRuns runs) {
     page.texts("warnings", CapacityAnswer.of(search, runs).warnings());
     runs.best()
         .map(run -> run.report().info().launch().run())
-        .filter(command -> !command.isEmpty())
-        .map(command -> new StyledAnswer.Part("Repeat", List.of(Line.command(command))))
+        .flatMap(command -> NextSteps.command(command, ""))
+        .map(command -> new StyledAnswer.Part("Repeat", List.of(command)))
         .ifPresent(
             part -> page.paragraph(new AnswerText(page.capabilities()).lines(List.of(part))));
   }

@@ -84,7 +84,7 @@ public record RunText(RunReport report, Deliveries deliveries) {
             .findFirst()
             .flatMap(steps::iterationCommand);
     return List.of(
-        new StyledAnswer.Part("Repeat", steps.repeatCommand().stream().map(Line::command).toList()),
+        new StyledAnswer.Part("Repeat", steps.repeatRun().stream().toList()),
         new StyledAnswer.Part("Inspect", iteration.stream().map(Line::command).toList()));
   }
 

@@ -56,7 +56,11 @@ public record Reply(
 
   /** Returns the path of one of the call's redirects as it may be shown. */
   public String shownPath(RedirectStep to) {
-    return request.mask().path(to, headers("Set-Cookie"));
+    return mask().path(to);
+  }
+
+  private TokenMask mask() {
+    return request.mask().andCookies(headers("Set-Cookie"));
   }
 
   private Optional<RedirectStep> destination() {
@@ -132,7 +136,7 @@ public record Reply(
    * substitute instead, since any part of its response may be a token.
    */
   public String quoteOr(String quote, String substitute) {
-    return request.mask().isLogin() && status < 400 ? substitute : request.mask().apply(quote);
+    return request.mask().isLogin() && status < 400 ? substitute : mask().apply(quote);
   }
 
   @Override
@@ -158,7 +162,8 @@ public record Reply(
     return head == null
         ? toString()
         : "%s\n%s\n%s\n"
-            .formatted(head.statusLine(), Transcript.head(head.toString(), request.mask()), text());
+            .formatted(
+                head.statusLine(), Transcript.head(head.toString(), mask()), mask().apply(text()));
   }
 
   private String text() {

@@ -2,24 +2,29 @@ package io.orcastrike.http.internal.exchange;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.http.internal.encoding.PercentEncoding;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.html.PageContext;
+import io.orcastrike.http.internal.wire.RequestBody;
 import io.orcastrike.http.internal.wire.WireRequest;
 import java.net.URLDecoder;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jsoup.parser.Parser;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Takes secrets out of the texts about a call, and every token that the call has sent, wherever a
- * server repeats it. What merely looks like a token is left to the engine, which {@linkplain
- * Tokens#mask masks} all output.
+ * Takes secrets out of the texts about a call, and every token, password and session cookie that
+ * the call has sent, wherever a server repeats it. What merely looks like a token is left to the
+ * engine, which {@linkplain Tokens#mask masks} all output.
  *
  * <p>Immutable.
  *
@@ -32,7 +37,7 @@ public record TokenMask(
     UnaryOperator<String> secrets, List<String> known, List<WireRequest> sent, boolean isLogin) {
 
   /** How much of a request's body is searched for tokens. */
-  private static final int MAX_SEARCHED = 4_000;
+  private static final int MAX_SEARCHED = 16_000;
 
   private static final Pattern COOKIES = Pattern.compile("(?im)^Cookie: ?(.*)");
 
@@ -65,27 +70,42 @@ public record TokenMask(
 
   /** Returns a text with the secrets and the call's tokens masked. */
   public String apply(String text) {
-    Stream<String> all = Stream.concat(known.stream(), sent.stream().flatMap(TokenMask::tokensOf));
-    return Tokens.maskExact(text, secrets, all.toList());
+    List<String> tokens = new ArrayList<>(known);
+    List<String> fields = new ArrayList<>();
+    for (WireRequest request : sent) {
+      String head = new String(request.head(), ISO_8859_1);
+      List<String> credentials = Transcript.credentials(head).toList();
+      tokens.addAll(credentials);
+      credentials.forEach(each -> fields.addAll(Tokens.inAuthorization(each)));
+      COOKIES
+          .matcher(head)
+          .results()
+          .forEach(header -> tokens.addAll(sessions(Stream.of(header.group(1).split(";", -1)))));
+      Tokens.find(head + start(request.body())).forEach(each -> fields.addAll(readings(each)));
+    }
+    return Tokens.maskNamed(text, secrets, tokens, fields);
   }
 
   /**
-   * Returns the {@linkplain RequestAddress#plainPath plain path} of a redirect, also without the
-   * values of session cookies. It is masked before it is cut, since a secret may contain # ? or ;.
-   *
-   * @param setCookies the {@code Set-Cookie} headers of the last response
+   * Returns a copy that also masks the sessions in the {@code Set-Cookie} headers of a response.
    */
-  String path(RedirectStep to, List<String> setCookies) {
-    Stream<String> sentCookies =
-        sent.stream()
-            .flatMap(request -> COOKIES.matcher(new String(request.head(), ISO_8859_1)).results())
-            .flatMap(header -> Stream.of(header.group(1).split(";", -1)));
-    List<String> sessions =
-        Stream.concat(sentCookies, setCookies.stream().map(header -> header.split(";", 2)[0]))
-            .map(pair -> decoded(pair.substring(pair.indexOf('=') + 1).replace("\"", "").strip()))
-            .filter(SESSION.asMatchPredicate())
-            .toList();
-    String masked = and(sessions).apply(to.address().target() + to.fragment());
+  TokenMask andCookies(List<String> setCookies) {
+    return and(sessions(setCookies.stream().map(header -> header.split(";", 2)[0])));
+  }
+
+  private static List<String> sessions(Stream<String> cookies) {
+    return cookies
+        .map(pair -> decoded(pair.substring(pair.indexOf('=') + 1).replace("\"", "").strip()))
+        .filter(SESSION.asMatchPredicate())
+        .toList();
+  }
+
+  /**
+   * Returns the {@linkplain RequestAddress#plainPath plain path} of a redirect. It is masked before
+   * it is cut, since a secret may contain # ? or ;.
+   */
+  String path(RedirectStep to) {
+    String masked = apply(to.address().target() + to.fragment());
     return RequestAddress.plainPath(masked.split("#", 2)[0]);
   }
 
@@ -141,13 +161,23 @@ public record TokenMask(
     return others.isEmpty() ? path : path + "?" + String.join("&", others);
   }
 
-  private static Stream<String> tokensOf(WireRequest request) {
-    String text = new String(request.head(), ISO_8859_1);
-    Stream<String> inHeaders = Transcript.credentials(text);
-    if (request.body() instanceof CallBody.Bytes(byte[] body)) {
-      text += new String(body, 0, Math.min(body.length, MAX_SEARCHED), UTF_8);
-    }
-    return Stream.concat(inHeaders, Tokens.find(text).map(TokenMask::decoded));
+  /** Returns the start of a body, or of each part of a form, unless it is a file or a stream. */
+  private static String start(@Nullable RequestBody body) {
+    return switch (body) {
+      case CallBody.Bytes(byte[] bytes) ->
+          new String(bytes, 0, Math.min(bytes.length, MAX_SEARCHED), UTF_8);
+      case CallBody.Multipart(List<CallBody> pieces) ->
+          pieces.stream().map(TokenMask::start).collect(joining());
+      case null, default -> "";
+    };
+  }
+
+  /**
+   * Returns a value as it was sent, and as a server may read it: from a URL, a form, JSON or XML.
+   */
+  private static List<String> readings(String value) {
+    String unescaped = Parser.unescapeEntities(value.replaceAll("\\\\([\"/\\\\])", "$1"), true);
+    return List.of(value, decoded(value), decoded(value.replace('+', ' ')), unescaped);
   }
 
   private static String decoded(String token) {

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,15 +25,9 @@ public final class Transcript {
   /** How many characters are inspected to tell text from binary. */
   private static final int MAX_SCANNED = 1_000;
 
-  /**
-   * Matches a header up to its credential, and then the credential. Those of {@code Authorization}
-   * may be encoded, and so escape the masking of secrets. Browsers send tokens as subprotocols.
-   */
-  private static final Pattern CREDENTIAL =
-      Pattern.compile(
-          "(?im)^((?:(?:Proxy-)?Authorization|Sec-WebSocket-Protocol|[\\w-]*"
-              + Tokens.NAME
-              + "): ?(?:(?:Basic|Bearer|Token) )?)(.*)");
+  /** A header up to its value, with its name and its scheme, and then the value. */
+  private static final Pattern HEADER =
+      Pattern.compile("(?im)^(([\\w-]++): ?(?:(?:Basic|Bearer|Token) )?)(.*)");
 
   private Transcript() {}
 
@@ -70,13 +65,21 @@ public final class Transcript {
    * looks like one may be only the start of a secret.
    */
   static String head(String lines, TokenMask mask) {
-    return Addresses.maskLogins(
-        mask.apply(CREDENTIAL.matcher(lines).replaceAll("$1" + Tokens.MASK)));
+    String masked =
+        HEADER.matcher(lines).replaceAll(at -> isCredential(at) ? "$1" + Tokens.MASK : "$0");
+    return Addresses.maskLogins(mask.apply(masked));
   }
 
   /** Returns the credentials that {@link #head} masks. */
   static Stream<String> credentials(String lines) {
-    return CREDENTIAL.matcher(lines).results().map(header -> header.group(2));
+    return HEADER.matcher(lines).results().filter(Transcript::isCredential).map(at -> at.group(3));
+  }
+
+  /** Browsers send tokens as subprotocols. Of cookies, the mask hides only the sessions. */
+  private static boolean isCredential(MatchResult header) {
+    String name = header.group(2).toLowerCase(Locale.ROOT);
+    return name.equals("sec-websocket-protocol")
+        || (Tokens.isSecret(name, header.group(3)) && !name.endsWith("cookie"));
   }
 
   private static String text(RequestBody body) {

@@ -1,0 +1,105 @@
+package io.orcastrike.api.internal;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A value that a text holds under a {@linkplain Tokens#isName secret's name}: in JSON, XML, HTML, a
+ * form, a query or a cookie. The text may be cut off.
+ *
+ * @param value as it is written in the text
+ * @param start where the value begins
+ * @param isMessage whether the value may be what a server says about the field, as in {@code
+ *     "password": "too_short"}
+ */
+record SecretField(String value, int start, boolean isMessage) {
+  /** The name of an XML element, or a name that a value may follow. */
+  private static final Pattern NAME =
+      Pattern.compile(
+          "(?<=<|name=)[\\w:.-]++(?=[\\s>])"
+              + "|(?<![\\w.\\[\\]-]|%5[BD])(?:[\\w.\\[\\]-]++|%5[BD])++(?=[\\\\\"'=]|\\s*+:|%3D)");
+
+  private static final String SCHEME = "(?:(?i:Bearer|Basic|Token|ApiKey) )?";
+
+  /** What follows a name where a server may also put a message. Group 1 is the value. */
+  private static final List<Pattern> TEXTS =
+      patterns(
+          // JSON, also as the "value" of an object, and JavaScript
+          "[\"']?\\s*+:\\s*+(?:\\{[^{}]{0,200}?\"value\"\\s*+:)?\\s*+\"SCHEME((?:[^\"\\\\]++|\\\\.?)++)",
+          "[\"']?\\s*+:\\s*+'SCHEME([^']++)",
+          "\"\\s*+:\\s*+(\\d++)",
+          // JSON or GraphQL within a JSON string
+          "(?:\\\\\")?\\s*+:[\\s\\[]*+\\\\\"SCHEME((?:[^\"\\\\]++|\\\\[^\"])++)",
+          // XML
+          "(?:\\s[^<>]{0,500})?(?<!/)>\\s*+(?:<!\\[CDATA\\[)?+([^<]{0,4000}[^<\\s\\]>])(?=\\s*+(?:<|]]>|\\z))");
+
+  /** What follows a name where only its value can stand. */
+  private static final List<Pattern> VALUES =
+      patterns(
+          // a field or a meta element of HTML, and a part of a multipart form
+          "[\"']?\\s[^<>]{0,100}?(?:value|content)=[\"']([^\"'<>]++)",
+          "\"\\r\\n\\r\\n(.++)(?=\\r\\n--|\\z)",
+          // a query, a form, a cookie or an attribute, but not the {placeholder} of a path
+          "(?:=[\"']?|%3D)([^\\s\"'&<>;{}]++)");
+
+  private static final Pattern LIST = Pattern.compile("\"\\s*+:\\s*+\\[");
+  private static final Pattern ITEM = Pattern.compile("[\\s,]*+\"" + SCHEME + "([^\"]++)\"?");
+
+  /** A word, or a code such as {@code TOO_SHORT}. */
+  private static final Pattern WORD =
+      Pattern.compile("(?!.*[A-Za-z]{16})(?:[A-Z]?[a-z_.]++|[A-Z_]++)");
+
+  /** The names of what a server issues, which is hidden even if it looks like a word. */
+  private static final Pattern TOKEN = Pattern.compile("(?i)(?:token|jwt|key)$");
+
+  private static final Pattern SPACE = Pattern.compile("\\s");
+  private static final Pattern COUNT = Pattern.compile("\\d{1,2}");
+
+  private static List<Pattern> patterns(String... forms) {
+    return Stream.of(forms).map(form -> Pattern.compile(form.replace("SCHEME", SCHEME))).toList();
+  }
+
+  /** Returns the fields of a text, in order. */
+  static List<SecretField> in(String text) {
+    List<SecretField> fields = new ArrayList<>();
+    Matcher found = NAME.matcher(text);
+    for (int at = 0; found.find(at); ) {
+      String name = found.group().replace("%5B", "[").replace("%5D", "]");
+      at = found.end();
+      boolean isPlural = name.endsWith("s") && Tokens.isName(name.substring(0, name.length() - 1));
+      if ((isPlural || Tokens.isName(name)) && after(LIST, text, at).lookingAt()) {
+        at = text.indexOf('[', at) + 1;
+        for (Matcher item = after(ITEM, text, at); item.lookingAt(); item = after(ITEM, text, at)) {
+          fields.add(new SecretField(item.group(1), item.start(1), isMessage(item, true)));
+          at = item.end();
+        }
+      } else if (Tokens.isName(name)) {
+        for (Pattern form : Stream.concat(TEXTS.stream(), VALUES.stream()).toList()) {
+          Matcher value = after(form, text, at);
+          if (value.lookingAt() && Tokens.isSecret(name, value.group(1))) {
+            boolean isMessage =
+                TEXTS.contains(form) && isMessage(value, !TOKEN.matcher(name).find());
+            fields.add(new SecretField(value.group(1), value.start(1), isMessage));
+            at = isMessage ? at : value.end(); // a message may quote a field
+            break;
+          }
+        }
+      }
+    }
+    return fields;
+  }
+
+  private static Matcher after(Pattern form, String text, int start) {
+    return form.matcher(text).region(start, text.length());
+  }
+
+  private static boolean isMessage(Matcher found, boolean mayBeWord) {
+    String value = found.group(1);
+    return SPACE.matcher(value).find()
+        || COUNT.matcher(value).matches()
+        || (mayBeWord && WORD.matcher(value).matches() && !found.group().contains("Bearer "));
+  }
+}
