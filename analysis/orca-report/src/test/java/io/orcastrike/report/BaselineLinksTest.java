@@ -111,7 +111,7 @@ class BaselineLinksTest {
   }
 
   private static RunReport run(int day) {
-    return new SimulatedRun(day).day(day).lasting(10, 0).report();
+    return new SimulatedRun(day).day(day).lasting(20, 2).report();
   }
 
   private Conclusion check(Baseline baseline) {

@@ -90,7 +90,7 @@ class BaselineModulesTest {
 
   private SimulatedRun run(double slower) {
     day++;
-    return new SimulatedRun(day).day(day).lasting(10, 0).slower(slower);
+    return new SimulatedRun(day).day(day).lasting(20, 2).slower(slower);
   }
 
   private void write(String file, String text) throws IOException {

@@ -169,7 +169,7 @@ class BaselinePortsTest {
 
   private static RunLoad load(String name, String form, int number, String called) {
     RunReport report =
-        new SimulatedRun(1).lasting(2, 0).parameter(name, form.formatted(number)).report();
+        new SimulatedRun(1).lasting(2, 2).parameter(name, form.formatted(number)).report();
     List<String> targets = called == null ? List.of() : List.of(called.formatted(number));
     return RunLoad.of(
         RunReportData.toBuilder(report)
@@ -181,7 +181,7 @@ class BaselinePortsTest {
   private static SimulatedRun run(int day) {
     return new SimulatedRun(day)
         .day(day)
-        .lasting(10, 0)
+        .lasting(20, 2)
         .parameter("target", "http://127.0.0.1:" + (8080 + day));
   }
 
