@@ -1,5 +1,7 @@
 package io.orcastrike.spi;
 
+import io.orcastrike.api.Experimental;
+
 /**
  * Finds a test. The leader and each drone have their own loader.
  *
@@ -16,6 +18,17 @@ public interface TestLoader {
    * @throws TestNotFoundException saying what was looked for, where, and what to do
    */
   TestBundle find(String test) throws TestNotFoundException;
+
+  /**
+   * Rejects a test that {@link #find} is sure to reject, such as one that an allow-list excludes. A
+   * drone calls this when it is offered a run, so that the leader does not call {@code setUp} for a
+   * run that no drone will join. It must return at once, and fetch nothing. By default it accepts
+   * every test. A loader that delegates to another should delegate this method too.
+   *
+   * @throws TestNotFoundException saying why the test is rejected
+   */
+  @Experimental
+  default void precheck(String test) throws TestNotFoundException {}
 
   /**
    * Finds and opens a test, for callers that do not need to compare its files.

@@ -57,6 +57,12 @@ public final class MavenLoader implements TestLoader {
         .found(exact.toString(), resolved.lock());
   }
 
+  @Override
+  @Experimental
+  public void precheck(String test) throws TestNotFoundException {
+    requireAllowed(Coordinates.parse(test));
+  }
+
   /**
    * Fetches a test as {@link #find} does, and tells which build it is.
    *

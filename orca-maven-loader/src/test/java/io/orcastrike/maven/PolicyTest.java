@@ -43,6 +43,17 @@ class PolicyTest {
     assertThat(folder.resolve("machine/local")).doesNotExist();
   }
 
+  @Test
+  void prechecksTheGroupWithoutFetching() throws Exception {
+    MavenLoader acme = loader.allow("com.acme").build();
+
+    acme.precheck("com.acme:shop:1");
+
+    assertThatThrownBy(() -> acme.precheck("org.other:shop:1"))
+        .hasMessageContaining("not on the allow-list");
+    assertThat(folder.resolve("machine/local")).doesNotExist();
+  }
+
   @ParameterizedTest
   @CsvSource({
     "com.acme,true",

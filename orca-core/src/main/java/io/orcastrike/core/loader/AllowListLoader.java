@@ -53,6 +53,12 @@ public final class AllowListLoader implements TestLoader {
 
   @Override
   public TestBundle find(String test) throws TestNotFoundException {
+    precheck(test);
+    return files.find(test);
+  }
+
+  @Override
+  public void precheck(String test) throws TestNotFoundException {
     Path file;
     try {
       file = TestAddress.parse(test).file();
@@ -67,7 +73,6 @@ public final class AllowListLoader implements TestLoader {
     if (!Files.isRegularFile(file)) {
       throw new TestNotFoundException("no jar or .java file at %s on this drone".formatted(file));
     }
-    return files.find(test);
   }
 
   /** Resolves symbolic links, so that none escapes the allowed paths. */

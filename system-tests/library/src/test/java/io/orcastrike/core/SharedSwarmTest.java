@@ -26,6 +26,7 @@ import io.orcastrike.core.internal.protocol.Header;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.RefusalKind;
 import io.orcastrike.core.internal.time.FreezeProofClock;
+import io.orcastrike.core.loader.AllowListLoader;
 import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.core.transport.SigningKeys;
@@ -182,6 +183,29 @@ class SharedSwarmTest {
 
     assertThat(report.reasons().getFirst()).contains("a refused: the drone's rate limit is 1/s");
     assertThat(hanging.getCount()).isOne();
+  }
+
+  @Test
+  void runThatNoDroneIsAllowedToLoadIsNeitherSetUpNorTornDown() throws Exception {
+    start(Orca.drone(AllowListLoader.of(folder), swarm).clock(clock).name("a"));
+    stuck.release(2);
+
+    RunReport report = lead().parameter("hang", "setUp and tearDown").start().await();
+
+    assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
+    assertThat(report.reasons().getFirst()).contains("a refused: this drone may not run");
+    assertThat(hanging.getCount()).isOne();
+  }
+
+  @Test
+  void runPassesOnTheDroneThatIsAllowedToLoadIt() throws Exception {
+    start(Orca.drone(AllowListLoader.of(folder), swarm).clock(clock).name("a"));
+    start(drone("b"));
+
+    RunReport report = lead().start().await();
+
+    assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
+    assertThat(report.info().drones()).containsExactly("b");
   }
 
   @Test

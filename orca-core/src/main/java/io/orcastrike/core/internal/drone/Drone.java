@@ -255,7 +255,7 @@ public final class Drone implements Runnable, AutoCloseable {
   private void handle(Envelope envelope) {
     List<String> violations =
         envelope.message() instanceof Message.Offer offer
-            ? LimitRules.violations(settings.limits(), offer.demand())
+            ? LimitRules.violations(settings, offer)
             : List.of();
     if (violations.isEmpty()) {
       perform(machine.receive(envelope, now()));

@@ -4,17 +4,23 @@ import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.config.DroneLimits;
+import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.protocol.Demand;
+import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.PreparedTest;
+import io.orcastrike.core.loader.InlineAddress;
+import io.orcastrike.core.loader.InlineBundleLoader;
+import io.orcastrike.spi.TestNotFoundException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks a run against a drone's {@link DroneLimits}. */
+/** Checks a run against a drone's {@link DroneLimits}, and the tests that it may run. */
 public final class LimitRules {
   /** So that 110/s is not above 100/s times 1.1. */
   private static final double ROUNDING = 1 + 1e-9;
@@ -26,6 +32,30 @@ public final class LimitRules {
   /** Returns all limits that the plan, with its overrides, would violate. */
   static List<String> violations(DroneLimits limits, RunPlan plan) {
     return violations(limits, Demand.of(plan), plan.plan().targets().stream());
+  }
+
+  /** Returns why a drone refuses an offer: it may not run the test, or the load is too much. */
+  static List<String> violations(DroneSettings drone, Message.Offer offer) {
+    return refusal(drone, offer.test())
+        .map(List::of)
+        .orElseGet(() -> violations(drone.limits(), offer.demand()));
+  }
+
+  private static Optional<String> refusal(DroneSettings drone, String test) {
+    boolean isInline = InlineAddress.parse(test).isPresent();
+    if (isInline && (drone.inline().isPresent() || drone.loader() instanceof InlineBundleLoader)) {
+      return Optional.empty();
+    }
+    try {
+      drone.loader().precheck(test);
+    } catch (TestNotFoundException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    } catch (RuntimeException e) { // a loader's mistake must not end the drone
+      return Optional.of(TestCodeRunner.text(e, text -> text));
+    }
+    return isInline
+        ? Optional.of("this drone does not accept tests sent by a leader without acceptInline()")
+        : Optional.empty();
   }
 
   /** Returns the limits that a run would violate. */

@@ -107,8 +107,9 @@ public sealed interface Message {
    * Leader to one drone: the run has a free place, but is not set up yet.
    *
    * @param nonce of the status that it answers, from which the drone knows its age
+   * @param test the address that the {@link Invitation} will have
    */
-  record Offer(long nonce, Demand demand) implements Message {}
+  record Offer(long nonce, String test, Demand demand) implements Message {}
 
   /**
    * Drone to leader, from an {@link Offer} until the {@link Invitation}: asks for a place, or keeps

@@ -102,7 +102,8 @@ final class TeamFormation {
                 .attachments(List.copyOf(settings.attachments().keySet()))
                 .nonce(nonce)
                 .build()
-            : new Message.Offer(nonce, settings.demand().orElse(Demand.NONE));
+            : new Message.Offer(
+                nonce, settings.invitation().test(), settings.demand().orElse(Demand.NONE));
     effects.sendTo(process, message, now);
   }
 

@@ -87,7 +87,7 @@ class DroneLeadersTest extends DroneFixture {
   }
 
   private void reserved(Membership view) {
-    receive(new Message.Offer(times.now().nanos(), Demand.NONE));
+    receive(new Message.Offer(times.now().nanos(), "shop.jar", Demand.NONE));
     tick();
     answered(view, 1);
   }

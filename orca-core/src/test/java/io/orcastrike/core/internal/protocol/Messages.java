@@ -127,7 +127,8 @@ final class Messages {
         new Message.Runs(run, List.of(run)),
         new Message.Runs(null, List.of()),
         new Message.Status(HOSTILE, "1.0", DroneInfo.State.RUNNING, "run", HOSTILE, 1, 2, true, -3),
-        new Message.Offer(-3, new Demand(true, 2.5, 3, 4, false, List.of("shop.example:443"))),
+        new Message.Offer(
+            -3, "shop.jar", new Demand(true, 2.5, 3, 4, false, List.of("shop.example:443"))),
         new Message.Reserve(true),
         new Message.Preparing(),
         new Message.Fetch("cd".repeat(32), 7, Long.MAX_VALUE, 8),

@@ -197,7 +197,7 @@ class SharedDroneTest extends DroneFixture {
     receive(recorded);
     assertThat(tick()).isEmpty();
 
-    receive(new Message.Offer(times.now().nanos(), Demand.NONE));
+    receive(new Message.Offer(times.now().nanos(), "shop.jar", Demand.NONE));
     tick();
     run = OLDER;
     receive(recorded);

@@ -38,6 +38,13 @@ record NamedTests(Map<String, Supplier<LoadTest>> own, TestLoader coordinates)
             .formatted(new TreeSet<>(own.keySet()), test));
   }
 
+  @Override
+  public void precheck(String test) throws TestNotFoundException {
+    if (test.contains(":")) {
+      coordinates.precheck(test);
+    }
+  }
+
   /** Drones that have the same tests find it by the same name. */
   private record Named(String address, TestBundle found) implements TestBundle {
     @Override

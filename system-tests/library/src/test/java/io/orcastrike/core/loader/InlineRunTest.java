@@ -170,6 +170,7 @@ class InlineRunTest {
     Swarm patient = swarm.quorumWithin(Duration.ofHours(1));
     RunReport report = Orca.test(bundle).on(patient.size(1)).clock(clock).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
-    assertThat(report.reasons().toString()).contains("a refused: this drone has no test");
+    assertThat(report.reasons().toString())
+        .contains("a refused: this drone does not accept tests sent by");
   }
 }

@@ -4,6 +4,7 @@ import io.orcastrike.cli.process.CliException;
 import io.orcastrike.core.loader.AllowListLoader;
 import io.orcastrike.core.loader.InlineAddress;
 import io.orcastrike.maven.Coordinates;
+import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.TestNotFoundException;
 import java.nio.file.Files;
@@ -51,13 +52,26 @@ public record AllowedSources(List<Path> paths, List<String> groups) {
   public TestLoader loader(TestLoader files, TestLoader maven) {
     String allowed = describe(false);
     TestLoader allowedFiles = AllowListLoader.of(paths, files).describedAs(allowed);
-    return test -> {
-      if (InlineAddress.parse(test).isPresent()) {
-        throw new TestNotFoundException(
-            "this drone does not accept tests sent by a leader without --accept-inline; it may run "
-                + allowed);
+    return new TestLoader() {
+      @Override
+      public TestBundle find(String test) throws TestNotFoundException {
+        return loaderOf(test).find(test);
       }
-      return (Coordinates.isCoordinates(test) ? maven : allowedFiles).find(test);
+
+      @Override
+      public void precheck(String test) throws TestNotFoundException {
+        loaderOf(test).precheck(test);
+      }
+
+      private TestLoader loaderOf(String test) throws TestNotFoundException {
+        if (InlineAddress.parse(test).isPresent()) {
+          throw new TestNotFoundException(
+              "this drone does not accept tests sent by a leader without --accept-inline; it may"
+                  + " run "
+                  + allowed);
+        }
+        return Coordinates.isCoordinates(test) ? maven : allowedFiles;
+      }
     };
   }
 
