@@ -122,10 +122,25 @@ public final class Orca {
   }
 
   /**
-   * Returns a builder that recovers the report of a run whose leader died.
+   * Returns a builder that recovers the report of a run whose leader died. It runs no test code, so
+   * it fails for a journal from an earlier version of Orca that lacks the plan.
    *
-   * @param loader finds the run's test, which is needed for its plan
    * @param folder of that run
+   */
+  @Experimental
+  public static Recovery recover(Path folder) {
+    return recover(
+        test -> {
+          throw new TestNotFoundException(
+              "the journal is from an earlier version of Orca, and needs the test " + test);
+        },
+        folder);
+  }
+
+  /**
+   * Like {@link #recover(Path)}, but also recovers a journal that lacks the plan.
+   *
+   * @param loader finds the test that such a journal names, whose {@code plan} method is called
    */
   @Experimental
   public static Recovery recover(TestLoader loader, Path folder) {

@@ -1,11 +1,13 @@
 package io.orcastrike.core;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.bundle.BundleLock;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
 import io.orcastrike.core.internal.leader.RunRecovery;
 import io.orcastrike.core.internal.leader.TestLifecycle;
 import io.orcastrike.core.internal.protocol.RunSettings;
+import io.orcastrike.core.loader.ClassPathLoader;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -23,12 +25,13 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Recovers the report of a run whose leader died, from the data that the leader received. No load
- * is generated, and neither ledger readers nor final checks are called.
+ * Recovers the report of a run whose leader died, from the data that the leader received. The
+ * journal holds the run's plan, so none of the test's code runs. Only for a journal from an earlier
+ * version of Orca is the test loaded, and its {@code plan} method called.
  *
  * <p>Used by one thread at a time.
  *
- * @see Orca#recover
+ * @see Orca#recover(Path)
  */
 @Experimental
 public final class Recovery {
@@ -45,8 +48,8 @@ public final class Recovery {
   }
 
   /**
-   * Adds a function that looks up the secrets that the test's plan reads. The first source that has
-   * a secret wins.
+   * Adds a function that looks up secrets, in case the test's {@code plan} method is called. The
+   * first source that has a secret wins.
    */
   public Recovery secrets(Function<String, Optional<String>> source) {
     secrets = TestEnvironment.firstOf(secrets, source);
@@ -72,19 +75,15 @@ public final class Recovery {
    *
    * @throws IOException if the journal cannot be read, the leader is still running, or the folder
    *     already has this run's {@code result.json}
-   * @throws TestNotFoundException if the run's test is not found, or its files have changed
+   * @throws TestNotFoundException if the journal lacks the plan, and the test is not found or has
+   *     lost a workload or scenario
    * @throws RuntimeException what {@link Orca.Builder#start} throws for a plan that is wrong
    */
   public RunReport report() throws IOException, TestNotFoundException, InterruptedException {
     try (RunRecovery recovery = RunRecovery.of(folder)) {
-      TestLifecycle test = load(recovery.settings());
-      try {
-        RunReport report = recovery.report(test, Clock.system());
-        deliveries = Optional.of(recovery.deliver(report, sinks, results));
-        return report;
-      } finally {
-        test.discard();
-      }
+      RunReport report = replay(recovery);
+      deliveries = Optional.of(recovery.deliver(report, sinks, results));
+      return report;
     }
   }
 
@@ -98,10 +97,37 @@ public final class Recovery {
         () -> new IllegalStateException("the run has not been recovered"));
   }
 
-  private TestLifecycle load(RunSettings settings) throws TestNotFoundException {
-    try (TestBundle found = loader.find(settings.test())) {
-      BundleLock.check(found, settings.lock(), "those of the recorded run");
-      return TestLifecycle.load(found, settings, secrets);
+  private RunReport replay(RunRecovery recovery)
+      throws IOException, TestNotFoundException, InterruptedException {
+    RunSettings settings = recovery.settings();
+    Optional<Plan> recorded = recovery.plan();
+    TestLoader source =
+        recorded.isPresent() ? new ClassPathLoader(() -> parameters -> recorded.get()) : loader;
+    TestLifecycle test;
+    Optional<String> warning = Optional.empty();
+    try (TestBundle found = source.find(settings.test())) {
+      if (recorded.isEmpty() && !found.lock().equals(settings.lock())) {
+        warning =
+            Optional.of(
+                "the test has changed since the run (%s), so the planned load and the thresholds are those that it has now"
+                    .formatted(BundleLock.differences(found, settings.lock())));
+      }
+      test = TestLifecycle.load(found, settings, secrets);
+    }
+    try {
+      return recovery.report(test, warning, Clock.system());
+    } catch (IllegalArgumentException e) {
+      if (recorded.isPresent()) {
+        throw e;
+      }
+      throw TestNotFoundException.of(
+          "the test's plan does not fit the recorded run: " + e.getMessage(),
+          settings.test(),
+          "the plan has changed since the run",
+          "restore the test as it was",
+          e);
+    } finally {
+      test.discard();
     }
   }
 }

@@ -40,8 +40,9 @@ import java.util.function.Function;
  * Orca.test(ShopTest::new).results(ResultFiles.in(Path.of("target/shop"))).start();
  * }</pre>
  *
- * <p>It replaces an earlier run's files, but not those of other tools. To set the earlier run aside
- * before the new one starts, {@linkplain ResultFolder#claim claim} the folder.
+ * <p>It replaces an earlier run's files, but not those of other tools. The journal of a run that
+ * did not finish is moved to the subfolder {@value ResultFolder#PREVIOUS}. To set the earlier run
+ * aside before the new one starts, {@linkplain ResultFolder#claim claim} the folder.
  *
  * <p>A run is not completed if its {@code result.json} cannot be written. Any other file that
  * cannot be written causes a warning.

@@ -6,9 +6,6 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.core.internal.bundle.ForeignFileException;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.protocol.JournalFile;
-import io.orcastrike.report.file.ResultJson;
-import io.orcastrike.report.internal.file.CapacityJson;
-import io.orcastrike.report.internal.file.FileKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -17,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * A folder that is reserved for one run, and holds no files of an earlier run.
@@ -32,12 +30,17 @@ import java.util.List;
  * names of its result files. The run before that is deleted. Files that Orca did not write are
  * neither moved nor deleted.
  *
+ * <p>A run that left only its journal is recovered first. Its result and report are kept in that
+ * subfolder as {@code unfinished-RUN.json} and {@code .html}, for the last five such runs. If the
+ * journal exceeds 100 MiB or cannot be recovered without the test, the journal is kept there
+ * instead, until another such journal replaces it.
+ *
  * <p>Used by one thread at a time.
  */
 @Experimental
 public final class ResultFolder implements AutoCloseable {
   /** The name of the subfolder that holds the previous run. */
-  public static final String PREVIOUS = ".orca-previous";
+  public static final String PREVIOUS = PrivateFolder.PREVIOUS;
 
   private static final String OLD = ".old";
 
@@ -52,17 +55,26 @@ public final class ResultFolder implements AutoCloseable {
   }
 
   /**
-   * Reserves a folder, creating it if needed, and sets an earlier run in it aside.
+   * Reserves a folder, creating it if needed, and sets an earlier run in it aside. If that run did
+   * not finish, logs a warning that says where its figures are.
    *
    * @throws UncheckedIOException if the folder cannot be written; or if another run uses it or
    *     another file is in the way, in which case nothing has changed
    */
   public static ResultFolder claim(Path folder) {
+    return claim(folder, ResultFolder::log);
+  }
+
+  private static void log(String warning) {
+    System.getLogger(ResultFolder.class.getName()).log(System.Logger.Level.WARNING, warning);
+  }
+
+  private static ResultFolder claim(Path folder, Consumer<String> warnings) {
     try {
       Files.createDirectories(folder);
       ResultFolder claimed = new ResultFolder(folder.toAbsolutePath());
       try {
-        claimed.setAside();
+        claimed.setAside(warnings);
         return claimed;
       } catch (IOException | RuntimeException e) {
         claimed.lock.close();
@@ -72,7 +84,7 @@ public final class ResultFolder implements AutoCloseable {
       // The interrupt is meant for the run, which then ends with a report.
       Thread.interrupted();
       try {
-        return claim(folder);
+        return claim(folder, warnings);
       } finally {
         Thread.currentThread().interrupt();
       }
@@ -86,12 +98,17 @@ public final class ResultFolder implements AutoCloseable {
    * that may fail, so that nobody takes the earlier result for the new one.
    */
   public static void clear(Path folder) {
+    clear(folder, ResultFolder::log);
+  }
+
+  /** Like {@link #clear(Path)}, but hands warnings to the caller instead of logging them. */
+  public static void clear(Path folder, Consumer<String> warnings) {
     if (Files.exists(folder)) {
-      claim(folder).close();
+      claim(folder, warnings).close();
     }
   }
 
-  private void setAside() throws IOException {
+  private void setAside(Consumer<String> warnings) throws IOException {
     FolderContents current = new FolderContents(folder, "");
     if (!current.foreign.isEmpty()) {
       throw new ForeignFileException(current.foreign.getFirst());
@@ -109,13 +126,20 @@ public final class ResultFolder implements AutoCloseable {
           throw new ForeignFileException(target);
         }
       }
+      for (Path file : current.own) {
+        if (file.endsWith(JournalFile.NAME)) {
+          UnfinishedRuns.save(parent(parent(file)), previous, parent(parent(target(file))))
+              .ifPresent(warnings);
+        }
+      }
       if (current.hasRun() && !Files.exists(unfinished, NOFOLLOW_LINKS)) {
         delete(recovered.own.stream().filter(file -> !isPrivate(file)).toList());
-        delete(older.own);
+        delete(older.own.stream().filter(file -> !isPrivate(file)).toList());
         delete(older.folders);
         Files.createDirectories(unfinished);
       }
-      for (Path file : current.own) {
+      // Read again, since a recovery deletes the journal and writes the intervals.
+      for (Path file : new FolderContents(folder, "").own) {
         move(file, target(file));
       }
       delete(current.folders);
@@ -165,26 +189,16 @@ public final class ResultFolder implements AutoCloseable {
     }
   }
 
-  /**
-   * Releases the folder. If it now has a result, the previous run's journal is deleted, since it
-   * may contain secrets. A failure is only logged.
-   */
+  /** Releases the folder. A failure is only logged. */
   @Override
   public void close() {
     if (!lock.isHeld()) {
       return;
     }
-    try (lock) {
-      if (FileKind.JSON.matches(folder.resolve(ResultJson.NAME))
-          || FileKind.JSON.matches(folder.resolve(CapacityJson.NAME))) {
-        requireFolders(previous);
-        FolderContents older = new FolderContents(previous, OLD);
-        delete(older.own.stream().filter(ResultFolder::isPrivate).toList());
-        delete(older.folders);
-      }
+    try {
+      lock.close();
     } catch (IOException e) {
-      System.getLogger(ResultFolder.class.getName())
-          .log(System.Logger.Level.WARNING, "cannot clean up {0}: {1}", folder, e);
+      log("cannot release %s: %s".formatted(folder, e));
     }
   }
 }

@@ -196,7 +196,7 @@ class EmbeddingTest {
         .await();
     PrivateFolder.makeIn(folder);
     Files.move(copy, journal);
-    return Orca.recover(loader, folder).results(ResultFiles.in(folder));
+    return Orca.recover(folder).results(ResultFiles.in(folder));
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.protocol.JournalFile;
+import io.orcastrike.fixtures.OutputOnFailure;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,10 +22,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@ExtendWith(OutputOnFailure.class)
 class ResultFolderTest {
   @TempDir Path out;
 
@@ -154,20 +158,25 @@ class ResultFolderTest {
       run(SampleReports.passed());
     }
 
-    assertThat(files(out)).containsAllEntriesOf(mine).hasSize(mine.size() + 8);
+    assertThat(files(out)).containsAllEntriesOf(mine).hasSize(mine.size() + 12);
   }
 
   @Test
-  void keepsAJournalUntilANewRunHasItsResult() throws IOException {
+  void keepsAJournalThatItCannotRecover() throws IOException {
     crash(out);
 
-    ResultFolder.clear(out);
-    ResultFolder.clear(out);
-    assertThat(out.resolve(".orca-previous/private").toFile().list())
-        .containsOnly("journal", "test.jar");
+    List<String> warnings = new ArrayList<>();
 
-    run(SampleReports.passed());
-    assertThat(out.resolve(".orca-previous/private")).doesNotExist();
+    ResultFolder.clear(out, warnings::add);
+    for (int i = 0; i < 3; i++) {
+      run(SampleReports.passed());
+    }
+    Files.createFile(PrivateFolder.makeIn(out).resolve("journal")); // killed before its load
+    ResultFolder.clear(out, warnings::add);
+
+    assertThat(warnings).singleElement().asString().contains("orca report ", ".orca-previous");
+    assertThat(out.resolve(".orca-previous/private/journal")).isNotEmptyFile();
+    assertThat(out.resolve(".orca-previous/private/test.jar")).exists();
   }
 
   @Test

@@ -386,7 +386,7 @@ class ArchitectureTest {
     onlyUserOf(
         "com.fasterxml..",
         Module.CORE.classes(),
-        "Codec|Message|EncodedThreshold(Builder)?|JsonRows|Distribution|StatsData|CustomValuesData|Fault|Remark|RunReportData|ThresholdResultData");
+        "Codec|Message|JournalEntry|EncodedProfile|EncodedThreshold(Builder)?|JsonRows|Distribution|StatsData|CustomValuesData|Fault|Remark|RunReportData|ThresholdResultData");
     onlyUserOf("com.fasterxml.jackson.(core|databind)..", Module.CORE.classes(), "Codec|JsonRows");
     onlyUserOf("org.HdrHistogram..", Module.CORE.classes(), "Distribution(Builder|Codec)?");
     onlyUserOf(

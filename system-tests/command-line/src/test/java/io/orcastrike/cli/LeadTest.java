@@ -8,7 +8,6 @@ import io.orcastrike.report.file.ResultJson;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.FutureTask;
-import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -18,12 +17,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 @ExtendWith(OutputOnFailure.class)
 class LeadTest {
-  /** The end of a test that copies its own jar, which a complete run removes. */
-  private static final String KEEP_SENT_JAR =
+  /** The end of a test that looks at the files which it has on the drone. */
+  private static final String CHECK_FILES =
       """
-        public void tearDown(Parameters p, java.util.Map<String, String> values) throws Exception {
-          var folder = java.nio.file.Path.of(p.text("folder"));
-          java.nio.file.Files.copy(folder.resolve("out/private/test.jar"), folder.resolve("sent.jar"));
+        public void prepare(DroneContext drone) {
+          if (getClass().getResource(drone.parameters().text("unsent")) != null) {
+            throw new IllegalStateException("the drone has a file that the test does not read");
+          }
         }
       }
       """;
@@ -38,7 +38,7 @@ class LeadTest {
     Files.writeString(
         folder.resolve("Small.java"),
         "// The login is in \"admin.env\".\n"
-            + Sources.feeding("Small", "names.csv").replaceFirst("\\}\\s*$", KEEP_SENT_JAR));
+            + Sources.feeding("Small", "names.csv").replaceFirst("\\}\\s*$", CHECK_FILES));
     TestConsole leader = new TestConsole().in(folder).toleratingLag();
     TestConsole drone = new TestConsole().in(elsewhere);
 
@@ -49,7 +49,7 @@ class LeadTest {
               () -> drone.run("drone", on, "--accept-inline", "--runs=1", "--run-within=2m"));
       Thread.ofPlatform().daemon().start(serving);
 
-      int exitCode = leader.run("lead", "Small.java", on, "--out=out", "--param=folder=" + folder);
+      int exitCode = leader.run("lead", "Small.java", on, "--out=out", "--param=unsent=admin.env");
 
       assertThat(exitCode).as(leader.err() + leader.out() + drone.err()).isZero();
       assertThat(serving.get()).as(drone.err()).isZero();
@@ -59,9 +59,5 @@ class LeadTest {
     assertThat(ResultJson.read(folder.resolve("out/result.json")).report().measured().succeeded())
         .isEqualTo(6);
     assertThat(folder.resolve("out/private")).doesNotExist();
-    try (var sent = new ZipFile(folder.resolve("sent.jar").toFile())) {
-      assertThat(sent.getEntry("names.csv")).isNotNull();
-      assertThat(sent.getEntry("admin.env")).isNull();
-    }
   }
 }

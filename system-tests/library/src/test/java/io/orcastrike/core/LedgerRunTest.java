@@ -398,7 +398,7 @@ class LedgerRunTest {
     }
     assertThat(calls).hasValue(2);
 
-    RunReport report = Orca.recover(loader, copy).report();
+    RunReport report = Orca.recover(copy).report();
 
     assertThat(calls).hasValue(2);
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);

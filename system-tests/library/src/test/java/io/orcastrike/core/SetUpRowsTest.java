@@ -172,8 +172,7 @@ class SetUpRowsTest {
     assertThat(Files.readString(journal, StandardCharsets.ISO_8859_1))
         .contains("accounts")
         .doesNotContain("private1");
-    assertThat(Orca.recover(new ClassPathLoader(Accounts::new), copy).report().iterationTotals())
-        .isEqualTo(live.iterationTotals());
+    assertThat(Orca.recover(copy).report().iterationTotals()).isEqualTo(live.iterationTotals());
   }
 
   @Test

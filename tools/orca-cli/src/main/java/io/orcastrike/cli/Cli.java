@@ -185,7 +185,10 @@ final class Cli {
             .filter(it -> !it.showConfig && !command.commandLine().isUsageHelpRequested())
             .map(it -> it.out);
     try {
-      folder.map(console.directory()::resolve).ifPresent(ResultFolder::clear);
+      folder
+          .map(console.directory()::resolve)
+          .ifPresent(
+              out -> ResultFolder.clear(out, text -> console.screen().line("warning: " + text)));
       return true;
     } catch (UncheckedIOException e) {
       error("orca: " + TestErrorExplainer.ofFolder(e).getMessage());

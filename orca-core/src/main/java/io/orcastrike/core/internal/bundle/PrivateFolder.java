@@ -11,8 +11,11 @@ import java.nio.file.attribute.PosixFilePermissions;
  * folder.
  */
 public final class PrivateFolder {
-  /** The name of the copy of a test that the leader sent to its drones. */
+  /** The name of the copy of an inline test, which earlier versions saved for a recovery. */
   public static final String TEST = "test.jar";
+
+  /** The name of the subfolder of a run's folder to which an earlier run is moved. */
+  public static final String PREVIOUS = ".orca-previous";
 
   private PrivateFolder() {}
 

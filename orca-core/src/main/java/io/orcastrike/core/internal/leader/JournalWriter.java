@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,8 +62,9 @@ public class JournalWriter implements AutoCloseable {
   }
 
   /**
-   * Creates a run's files, replacing those of an earlier run. The journal is private. The intervals
-   * lie beside the result, and are as readable as it is.
+   * Creates a run's files, replacing those of an earlier run, whose journal is set aside if it is
+   * all that the run has left. The journal is private. The intervals lie beside the result, and are
+   * as readable as it is.
    *
    * @throws IOException if they cannot be created, a leader is still writing there, or another file
    *     is in the way
@@ -70,6 +72,9 @@ public class JournalWriter implements AutoCloseable {
   public static JournalWriter begin(Path folder) throws IOException {
     requireReplaceable(PrivateFolder.in(folder));
     Path privateFolder = PrivateFolder.makeIn(folder);
+    if (RunRecovery.isNeeded(folder)) {
+      setAside(folder);
+    }
     Files.deleteIfExists(privateFolder.resolve(JournalFile.NAME));
     JournalFile journal = JournalFile.create(privateFolder.resolve(JournalFile.NAME));
     try {
@@ -79,6 +84,23 @@ public class JournalWriter implements AutoCloseable {
       journal.close();
       throw e;
     }
+  }
+
+  /** Moves a folder's journal to the previous run's subfolder, in place of any journal there. */
+  private static void setAside(Path folder) throws IOException {
+    Path previous = folder.resolve(PrivateFolder.PREVIOUS);
+    if (Files.isSymbolicLink(previous)) {
+      throw new ForeignFileException(previous);
+    }
+    requireReplaceable(PrivateFolder.in(previous));
+    Path target = PrivateFolder.makeIn(previous);
+    for (String name : List.of(PrivateFolder.TEST, JournalFile.NAME)) {
+      Path file = PrivateFolder.in(folder).resolve(name);
+      if (Files.exists(file)) {
+        Files.move(file, target.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+      }
+    }
+    LOG.warn("an earlier run did not finish; its result can be recovered from {}", previous);
   }
 
   /** Checks everything that the end of the run would delete. */

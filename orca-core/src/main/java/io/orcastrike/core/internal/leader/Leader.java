@@ -81,6 +81,7 @@ public final class Leader {
   private Optional<RunningLoad> load = Optional.empty();
 
   private long progressAt;
+  private boolean hasBegunJournal;
   private boolean isTornDown;
 
   /**
@@ -270,9 +271,6 @@ public final class Leader {
         } else if (control.hasEnding()) {
           perform(machine, control.apply(machine, now()));
         } else {
-          log.append(
-              new JournalEntry.RunStarted(
-                  runId, test.settings().masked(), invitation.get().rowCounts()));
           perform(machine, machine.prepare(leaderSettings(invitation.get()), now()));
         }
       }
@@ -357,7 +355,7 @@ public final class Leader {
       sendWaitingStop(machine);
       Effect effect = pending.remove();
       switch (effect) {
-        case Effect.Log entry -> log.append(new JournalEntry.LoggedMessage(entry.envelope()));
+        case Effect.Log entry -> journal(entry.envelope());
         case Effect.Refused refused -> {
           reports.refused(refused.drone(), refused.reason());
           sinks.refused(runId, refused.drone(), refused.reason());
@@ -371,6 +369,15 @@ public final class Leader {
         case Effect.OfDrone unused -> {}
       }
     }
+  }
+
+  /** The journal begins this late so that secrets which local drones have read are masked too. */
+  private void journal(Envelope message) {
+    if (!hasBegunJournal) {
+      hasBegunJournal = true;
+      log.append(test.journalEntry(runId));
+    }
+    log.append(new JournalEntry.LoggedMessage(message));
   }
 
   /** Syncs the journal to disk, and only then sends. */

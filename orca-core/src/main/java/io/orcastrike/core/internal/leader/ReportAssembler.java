@@ -141,7 +141,8 @@ final class ReportAssembler {
   }
 
   RunInfo info(Optional<RunningLoad> load) {
-    Launch launch = settings.masked().launch().map(test.mask()::apply);
+    RunSettings masked = test.maskedSettings();
+    Launch launch = masked.launch();
     return RunInfoData.builder(runId, test.plan().plan().name())
         .targets(targets(load))
         .test(settings.test())
@@ -155,7 +156,7 @@ final class ReportAssembler {
         .isTrial(settings.overrides().steady().isPresent())
         .pauseScale(settings.overrides().pauseScale())
         .only(settings.overrides().only())
-        .parameters(settings.masked().parameters())
+        .parameters(masked.parameters())
         .tags(settings.tags())
         .launch(SteadyLoad.suits(test.plan().plan()) ? launch : launch.withoutSearch())
         .note(settings.note())

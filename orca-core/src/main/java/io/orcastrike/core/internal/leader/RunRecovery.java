@@ -1,12 +1,15 @@
 package io.orcastrike.core.internal.leader;
 
+import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.load.SetUpRows;
+import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.ClockReading;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.CodecException;
 import io.orcastrike.core.internal.protocol.Effect;
+import io.orcastrike.core.internal.protocol.EncodedPlan;
 import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.IntervalReader;
 import io.orcastrike.core.internal.protocol.JournalEntry;
@@ -14,17 +17,21 @@ import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.core.internal.protocol.LeaderSettings;
 import io.orcastrike.core.internal.protocol.LeaderSettingsBuilder;
 import io.orcastrike.core.internal.protocol.LeaderStateMachine;
+import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.ProtocolTiming;
 import io.orcastrike.core.internal.protocol.RunSettings;
 import io.orcastrike.core.internal.verdict.StopReason;
 import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.spi.ResultStore;
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
@@ -35,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Replays the journal of a run whose leader died, to build a report from the data it received.
- * Nothing is sent, and of the test's code only {@code plan} is called.
+ * Nothing is sent, and no scenario, ledger reader or final check is called.
  *
  * <p>Used by one thread at a time.
  */
@@ -58,7 +65,8 @@ public final class RunRecovery implements AutoCloseable {
       throw new EOFException("no run found in the journal: " + folder);
     }
     if (hasResult()) {
-      throw new IOException("nothing to recover: the run already has a result: " + result());
+      throw new FileAlreadyExistsException(
+          result().toString(), null, "nothing to recover: the run already has a result");
     }
   }
 
@@ -77,8 +85,9 @@ public final class RunRecovery implements AutoCloseable {
   /**
    * Reads the beginning of a run's journal.
    *
-   * @throws IOException if it cannot be read, is in use, or holds no run, or if the run has a
-   *     result
+   * @throws EOFException if it holds no run
+   * @throws FileAlreadyExistsException if the run has a result
+   * @throws IOException if it cannot be read, or is in use
    */
   public static RunRecovery of(Path folder) throws IOException {
     JournalFile journal = JournalFile.open(PrivateFolder.in(folder).resolve(JournalFile.NAME));
@@ -90,28 +99,49 @@ public final class RunRecovery implements AutoCloseable {
     }
   }
 
+  /** Tells whether a folder has a journal that may hold figures which no result has. */
+  static boolean isNeeded(Path folder) {
+    try (RunRecovery unused = of(folder)) {
+      return true;
+    } catch (NoSuchFileException | EOFException | FileAlreadyExistsException e) {
+      return false;
+    } catch (IOException e) {
+      return true; // another version of Orca may be able to read it
+    }
+  }
+
   /** Returns the settings that the run was started with, {@linkplain RunSettings#masked masked}. */
   public RunSettings settings() {
     return started.settings();
+  }
+
+  /** Returns the run's plan without its code. Journals before format 35 lack it. */
+  public Optional<Plan> plan() {
+    return Optional.ofNullable(started.plan()).map(EncodedPlan::decode);
   }
 
   /**
    * Replays the rest of the journal, and returns the report. Called once.
    *
    * @param test planned with the run's {@link #settings}
+   * @param warning for the report
    * @throws IOException if the journal cannot be read, or the run's intervals cannot be written
+   * @throws IllegalArgumentException if the run had a workload or scenario that the plan lacks
    */
-  public RunReport report(TestLifecycle test, Clock clock)
+  public RunReport report(TestLifecycle test, Optional<String> warning, Clock clock)
       throws IOException, InterruptedException {
     test.use(SetUpRows.blank(started.rowCounts()));
     ReportAssembler reports =
         new ReportAssembler(started.run(), test, Instant.EPOCH.plusNanos(clock.wallNanos()));
+    warning.ifPresent(text -> reports.warn(Fault.Topic.TEST, text));
+    PlanNames names = new PlanNames(test.plan().plan());
     LeaderStateMachine machine = new LeaderStateMachine(leaderSettings(), NOW);
     // A recovery that fails must leave the intervals as it found them.
     Path part = folder.resolve("." + IntervalReader.NAME + ".part");
     try (JournalWriter intervals = JournalWriter.ofRecovery(part)) {
       for (JournalEntry entry = next(); entry != null; entry = next()) {
         if (entry instanceof JournalEntry.LoggedMessage logged) {
+          requireSameNames(logged.envelope().message(), names);
           replay(logged.envelope(), machine, test, intervals);
         } else if (entry instanceof JournalEntry.Probed probed) {
           load.ifPresent(running -> running.results().add(probed.batch()));
@@ -156,6 +186,14 @@ public final class RunRecovery implements AutoCloseable {
       }
     }
     return deliveries;
+  }
+
+  private static void requireSameNames(Message message, PlanNames names) {
+    if (message instanceof Message.Batch batch && batch.snapshot() != null) {
+      for (SeriesStats series : batch.snapshot().series()) {
+        names.requireScenario(series.key().workload(), series.key().scenario());
+      }
+    }
   }
 
   private void replay(

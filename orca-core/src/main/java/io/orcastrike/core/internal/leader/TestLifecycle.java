@@ -11,8 +11,11 @@ import io.orcastrike.core.internal.bundle.TestCodeRunner;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.SetUpRows;
 import io.orcastrike.core.internal.net.TimeLimit;
+import io.orcastrike.core.internal.protocol.EncodedPlan;
+import io.orcastrike.core.internal.protocol.JournalEntry;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.RunSettings;
+import io.orcastrike.core.internal.protocol.RunSettingsBuilder;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestNotFoundException;
@@ -81,6 +84,25 @@ public final class TestLifecycle {
 
   public RunSettings settings() {
     return settings;
+  }
+
+  /** Returns the settings for an output, without the secrets that the test has read so far. */
+  RunSettings maskedSettings() {
+    RunSettings masked = settings.masked();
+    return RunSettingsBuilder.builder(masked).launch(masked.launch().map(mask::apply)).build();
+  }
+
+  /**
+   * Returns what a recovery needs to know of the test. It is masked here, since a recovery knows no
+   * secrets.
+   */
+  JournalEntry.RunStarted journalEntry(String runId) {
+    EncodedPlan encoded =
+        EncodedPlan.of(
+            declared,
+            plan::rowCount,
+            target -> mask.findsInHost(target) || !mask.apply(target).equals(target));
+    return new JournalEntry.RunStarted(runId, maskedSettings(), rows.counts(), encoded);
   }
 
   /** Returns the plan. Until {@link #setUp} has made its rows, it assumes that they suffice. */

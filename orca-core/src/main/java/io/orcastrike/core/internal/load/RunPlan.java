@@ -182,6 +182,11 @@ public final class RunPlan {
     return Math.toIntExact(Math.ceilDiv(warmUp, 1_000_000_000L));
   }
 
+  /** Returns how many rows a feeder has, or 0 if no workload that runs declares it. */
+  public int rowCount(Feeder<?> feeder) {
+    return schedules.stream().mapToInt(each -> each.feeders().size(feeder)).max().orElse(0);
+  }
+
   /** Says which feeders have too few rows for their loads, as far as that is known beforehand. */
   public List<String> tooFewRows() {
     return schedules.stream().flatMap(schedule -> schedule.tooFewRows().stream()).toList();

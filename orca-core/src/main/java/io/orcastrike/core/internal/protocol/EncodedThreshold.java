@@ -11,6 +11,7 @@ import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Threshold;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -59,10 +60,15 @@ public record EncodedThreshold(
         .bound(threshold.bound())
         .rate(threshold.boundRate().orElse(null))
         .from(threshold.from())
-        .until(threshold.until().orElse(null))
-        .over(threshold.over().orElse(null))
+        .until(threshold.until().map(EncodedThreshold::capped).orElse(null))
+        .over(threshold.over().map(EncodedThreshold::capped).orElse(null))
         .aborts(threshold.aborts())
         .build();
+  }
+
+  /** Durations are written in nanoseconds, of which a long holds 292 years. */
+  private static Duration capped(Duration time) {
+    return Collections.min(List.of(time, Duration.ofDays(100 * 365)));
   }
 
   /**

@@ -1,10 +1,13 @@
 package io.orcastrike.core.internal.protocol;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.migration.JournalMigrations;
 import io.orcastrike.core.internal.probe.ProbeBatch;
 import io.orcastrike.result.Interval;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a leader writes into the files of its run. Instants are seconds from T0.
@@ -15,8 +18,17 @@ public sealed interface JournalEntry {
   /** The version of the entries that this code writes, independent of the protocol's. */
   int FORMAT = JournalMigrations.ENTRY.latest();
 
-  /** The first entry: the run's settings, and how many rows {@code setUp} made for each feeder. */
-  record RunStarted(String run, RunSettings settings, Map<String, Integer> rowCounts)
+  /**
+   * The first entry. It contains no secret that the leader knew when it chose the team.
+   *
+   * @param rowCounts how many rows {@code setUp} made for each feeder
+   * @param plan before the settings' overrides; null in journals before format 35
+   */
+  record RunStarted(
+      String run,
+      RunSettings settings,
+      Map<String, Integer> rowCounts,
+      @JsonSetter(nulls = Nulls.SET) @Nullable EncodedPlan plan)
       implements JournalEntry {
     /** Copies the counts. */
     public RunStarted {

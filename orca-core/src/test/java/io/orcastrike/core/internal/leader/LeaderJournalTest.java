@@ -16,12 +16,10 @@ import io.orcastrike.core.internal.drone.Drone;
 import io.orcastrike.core.internal.drone.DroneFixture;
 import io.orcastrike.core.internal.drone.DroneSettings;
 import io.orcastrike.core.internal.load.PlanOverrides;
-import io.orcastrike.core.internal.load.SetUpRows;
 import io.orcastrike.core.internal.probe.RunProbes;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.CodecException;
 import io.orcastrike.core.internal.protocol.IntervalReader;
-import io.orcastrike.core.internal.protocol.InvitationBuilder;
 import io.orcastrike.core.internal.protocol.JournalEntry;
 import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.core.internal.protocol.Message;
@@ -102,8 +100,8 @@ class LeaderJournalTest {
     @Override
     void append(JournalEntry entry) {
       switch (entry) {
-        case JournalEntry.RunStarted started ->
-            note("leader", started.settings().invitation(Map.of(), SetUpRows.NONE));
+        case JournalEntry.RunStarted unused ->
+            assertThat(events).noneMatch(it -> it.what() == What.WRITTEN);
         case JournalEntry.LoggedMessage said ->
             note(said.envelope().header().sender(), said.envelope().message());
         default -> throw new IllegalArgumentException("unexpected entry: " + entry);
@@ -269,13 +267,12 @@ class LeaderJournalTest {
             long acknowledged = answer.nextBatch() - 1;
             assertThat(acknowledged)
                 .isLessThanOrEqualTo(safeBatches.values().stream().reduce(0L, Math::max));
-          } else if (message instanceof Message.Invitation invitation) {
-            // The journal holds the settings from which it is made, without the nonce.
-            assertThat(safe).contains(InvitationBuilder.builder(invitation).nonce(0).build());
           } else if (message instanceof Message.Start start) {
             assertThat(safe)
                 .anyMatch(it -> it instanceof Message.TeamFormed team && team.t0() == start.t0());
-          } else if (!(message instanceof Message.RollCall || message instanceof Message.Offer)) {
+          } else if (!(message instanceof Message.RollCall
+              || message instanceof Message.Offer
+              || message instanceof Message.Invitation)) {
             assertThat(safe).contains(message);
           }
         }

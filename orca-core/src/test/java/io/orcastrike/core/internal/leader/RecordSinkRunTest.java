@@ -257,7 +257,7 @@ class RecordSinkRunTest {
       assertThat(PrivateFolder.in(folder)).doesNotExist();
       NotedRecordSink sink = outOfReach();
       sink.required = true;
-      Recovery recovery = Orca.recover(loader, copy).sink(sink);
+      Recovery recovery = Orca.recover(copy).sink(sink);
       RunReport again = recovery.report();
       assertThat(recovery.deliveries().sinks()).containsExactly(sink.delivery());
       assertThat(again.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
@@ -273,7 +273,7 @@ class RecordSinkRunTest {
         assertThat(journal.next()).isNotNull();
         journal.append(new byte[] {-1});
       }
-      assertThatThrownBy(Orca.recover(loader, copy)::report).isInstanceOf(IOException.class);
+      assertThatThrownBy(Orca.recover(copy)::report).isInstanceOf(IOException.class);
       assertThat(intervals).hasContent("as found");
       assertThat(copy).isDirectoryNotContaining("glob:**.part");
     }

@@ -63,7 +63,8 @@ final class Messages {
                 .min(1)
                 .max(1_000)
                 .build(),
-            Map.of(HOSTILE, 100_000)),
+            Map.of(HOSTILE, 100_000),
+            EncodedPlan.of(EncodedPlanTest.plan(), feeder -> 7, target -> false)),
         new JournalEntry.LoggedMessage(new Envelope(HEADER, all().getLast())),
         new JournalEntry.Probed(
             new ProbeBatch(

@@ -99,7 +99,7 @@ final class WireFormat {
   private List<String> values() throws IOException {
     RunSettings started = ((JournalEntry.RunStarted) Messages.entries().getFirst()).settings();
     RunSettings settings = RunSettingsBuilder.builder(started).maxLag(Duration.ofDays(1)).build();
-    JsonNode entry = encoded(new JournalEntry.RunStarted("r", settings, Map.of()));
+    JsonNode entry = encoded(new JournalEntry.RunStarted("r", settings, Map.of(), null));
     return List.of(
         "distribution: " + distribution(), "duration: " + entry.findValue("maxLag").asText());
   }

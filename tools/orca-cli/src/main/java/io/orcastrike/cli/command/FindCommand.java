@@ -15,7 +15,6 @@ import io.orcastrike.cli.process.ExitGuard;
 import io.orcastrike.cli.process.SignalHandler;
 import io.orcastrike.cli.process.SuspensionWatch;
 import io.orcastrike.cli.process.TestErrorExplainer;
-import io.orcastrike.cli.source.BundleSaver;
 import io.orcastrike.cli.source.SwarmTestArgument;
 import io.orcastrike.cli.source.TestArgument;
 import io.orcastrike.cli.terminal.Console;
@@ -25,7 +24,6 @@ import io.orcastrike.core.Run;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.config.Swarm;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
-import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.otlp.OtlpSink;
 import io.orcastrike.report.CapacityFinder;
 import io.orcastrike.report.InvalidSearchException;
@@ -117,8 +115,7 @@ public final class FindCommand implements Callable<Integer> {
           Orca.Builder builder = Orca.test(loader, test);
           drones.applyTo(builder, test);
           return builder;
-        },
-        Optional.empty());
+        });
   }
 
   private int onSwarm() throws CliException, InterruptedException {
@@ -133,8 +130,7 @@ public final class FindCommand implements Callable<Integer> {
             Orca.Builder builder = led.run();
             team.applyTo(builder, swarm, console);
             return builder;
-          },
-          led.inline());
+          });
     }
   }
 
@@ -155,8 +151,7 @@ public final class FindCommand implements Callable<Integer> {
     }
   }
 
-  private int find(RunFactory where, Optional<InlineBundle> inline)
-      throws CliException, InterruptedException {
+  private int find(RunFactory where) throws CliException, InterruptedException {
     CapacityFinder.Builder search =
         CapacityFinder.of(() -> newRun(where).jvmWarmUp(JvmWarmUp.CODE_AND_HEAP));
     options.applyTo(search);
@@ -169,7 +164,7 @@ public final class FindCommand implements Callable<Integer> {
     CapacityResult result;
     try (ExitGuard guard = ExitGuard.begin(console.screen())) {
       finder = search.build();
-      Trials trials = new Trials(finder, inline, guard);
+      Trials trials = new Trials(finder, guard);
       var target = new SignalHandler.Target(finder::stop, finder::terminate, finder::abort);
       try (SignalHandler signals = SignalHandler.end(target, console.screen());
           SuspensionWatch watch =
@@ -210,15 +205,12 @@ public final class FindCommand implements Callable<Integer> {
   /** Connects the trials to the sinks, the terminal and signals. */
   private final class Trials implements CapacityFinder.Listener {
     private final CapacityFinder finder;
-    private final Optional<InlineBundle> inline;
     private final ExitGuard guard;
     private final Optional<OtlpSink.Builder> otlp;
     private final Set<String> warned = new HashSet<>();
 
-    Trials(CapacityFinder finder, Optional<InlineBundle> inline, ExitGuard guard)
-        throws CliException {
+    Trials(CapacityFinder finder, ExitGuard guard) throws CliException {
       this.finder = finder;
-      this.inline = inline;
       this.guard = guard;
       this.otlp = output.otlp.builder(console);
     }
@@ -236,7 +228,6 @@ public final class FindCommand implements Callable<Integer> {
 
     @Override
     public void starting(Orca.Builder run) {
-      inline.ifPresent(jar -> run.sink(new BundleSaver(jar, finder::trialFolder)));
       otlp.ifPresent(builder -> run.sink(builder.build()));
       try {
         output.sinks.sinks(console, finder::trialFolder).forEach(run::sink);

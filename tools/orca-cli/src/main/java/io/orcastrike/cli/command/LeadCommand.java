@@ -14,7 +14,6 @@ import io.orcastrike.cli.option.TeamOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.process.TestErrorExplainer;
 import io.orcastrike.cli.source.BuildAge;
-import io.orcastrike.cli.source.BundleSaver;
 import io.orcastrike.cli.source.SwarmTestArgument;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.Orca;
@@ -137,8 +136,6 @@ public final class LeadCommand implements Callable<Integer> {
     team.applyTo(builder, swarm, console);
     led.inline().ifPresent(jar -> SwarmTestArgument.listFiles(jar, console));
     team.announce(console, swarms);
-    RunFiles files = new RunFiles(console, Optional.ofNullable(output.out));
-    led.inline().ifPresent(jar -> builder.sink(new BundleSaver(jar, files::folder)));
     String drones = swarms.flags() + team.flags();
     builder.launch(launch.of("lead", test, drones, maven, load, probes, baseline, output));
     if (fetchWithin != null) { // said now, so that the answer is the last output

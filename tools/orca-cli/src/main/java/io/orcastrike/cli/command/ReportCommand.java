@@ -9,18 +9,26 @@ import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Recovery;
 import io.orcastrike.core.internal.bundle.TestEnvironment;
+import io.orcastrike.core.internal.loader.TestAddress;
+import io.orcastrike.core.loader.InlineAddress;
+import io.orcastrike.maven.Coordinates;
+import io.orcastrike.report.ResultFolder;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.html.ReportPage;
+import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.wording.Commands;
+import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,6 +66,13 @@ public final class ReportCommand implements Callable<Integer> {
       description = "Output file; by default report.html next to the result.")
   private @Nullable Path out;
 
+  @Option(
+      names = "--run-test",
+      description =
+          "Allow an unfinished run of an earlier Orca version to run code from its folder, from a"
+              + " folder around it, or from Maven. Use it only if you trust the run's folder.")
+  private boolean runTest;
+
   @Mixin private MavenOptions maven = new MavenOptions();
   @Mixin private CommonOptions common = new CommonOptions();
 
@@ -94,7 +109,7 @@ public final class ReportCommand implements Callable<Integer> {
     RunFiles files = new RunFiles(console, Optional.of(folder));
     try {
       Recovery recovery =
-          Orca.recover(SwarmTestArgument.ofRun(folder, console, maven), folder)
+          Orca.recover(test -> find(test, folder), folder)
               .secrets(new TestEnvironment(console.environment()))
               .results(files.store());
       files.appendToJob(files.store().conclusion(recovery.report(), recovery.deliveries()));
@@ -105,6 +120,31 @@ public final class ReportCommand implements Callable<Integer> {
       throw explain(folder, e);
     } catch (TestNotFoundException | RuntimeException e) {
       throw TestErrorExplainer.of(folder.toString(), e);
+    }
+  }
+
+  /** Finds the test of a journal that lacks the plan. */
+  private TestBundle find(String test, Path folder) throws TestNotFoundException {
+    if (!runTest && !isUsersOwn(test, folder)) {
+      throw TestNotFoundException.of(
+          "recovering this run would execute code that its folder supplies or chooses",
+          TerminalText.harmless(test),
+          "the run is from an earlier Orca version, whose journal lacks the plan",
+          "if you trust the folder: orca report --run-test " + Commands.quote(given.toString()));
+    }
+    return SwarmTestArgument.ofRun(folder, console, maven).find(test);
+  }
+
+  /** Tells whether a test is a file or folder that has nothing in common with a run's folder. */
+  private boolean isUsersOwn(String test, Path folder) {
+    try {
+      Path run = folder.toRealPath();
+      run = run.endsWith(ResultFolder.PREVIOUS) ? run.resolveSibling("") : run;
+      Path file = console.directory().resolve(TestAddress.parse(test).file()).toRealPath();
+      return !file.startsWith(run) && !run.startsWith(file) && InlineAddress.parse(test).isEmpty();
+    } catch (IOException | InvalidPathException e) {
+      // A path that leads nowhere is for the loader to report.
+      return InlineAddress.parse(test).isEmpty() && !Coordinates.isCoordinates(test);
     }
   }
 
