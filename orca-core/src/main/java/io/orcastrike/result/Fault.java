@@ -478,6 +478,10 @@ public sealed interface Fault {
     TEST,
     /** A drone. */
     DRONE,
+    /**
+     * Orca's delays, which make the figures less exact. Only results of format 9 had such faults.
+     */
+    LAG,
     /** The run, which lost a drone, or whose leader fell behind or ran out of disk space. */
     RUN,
     /** A probe. */

@@ -101,8 +101,9 @@ public final class ResultJson {
 
   /**
    * Reads how a run ended. The report equals the written one, except that unpaired surrogates in
-   * names become question marks. Unknown fields are ignored, and those that an earlier version did
-   * not write are empty. An unknown constant, or an unknown kind of fault or remark, is an error.
+   * names become question marks. The result of an earlier release is converted, and what that
+   * release did not record is empty. Unknown fields are ignored. An unknown constant, or an unknown
+   * kind of fault or remark, is an error.
    *
    * @throws IOException if there is no such file, it is larger than 256 MB, or holds no result of
    *     this or an earlier release; the message says what is wrong, and where

@@ -106,7 +106,7 @@ final class MessageLimits {
       names.requireScenario(check.scenario());
       text("check name", check.name(), MAX_NAME_LENGTH);
       count("check count", check.passed(), check.failed());
-      upTo("checks of failed requests", check.failedWithRequest(), check.failed());
+      upTo("checks of failed requests", check.failedWithRequest().orElseThrow(), check.failed());
     }
     for (MetricsSnapshot.Connections connections : snapshot.connections()) {
       names.requireScenario(connections.scenario());

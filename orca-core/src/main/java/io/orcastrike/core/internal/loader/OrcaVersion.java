@@ -89,7 +89,7 @@ public final class OrcaVersion {
     }
   }
 
-  /** Compares major and minor versions only, since a patch changes no API and no message. */
+  /** Compares major and minor versions only, since a patch changes no API. */
   public static boolean isNewer(String version, String than) {
     try {
       return withoutPatch(version).compareTo(withoutPatch(than)) > 0;

@@ -336,7 +336,7 @@ public final class MetricsAggregator {
         sum.name(),
         sum.passed() + more.passed(),
         sum.failed() + more.failed(),
-        sum.failedWithRequest() + more.failedWithRequest());
+        sum.failedWithRequest().orElseThrow() + more.failedWithRequest().orElseThrow());
   }
 
   private SeriesAggregator sum(SeriesKey key) {

@@ -11,7 +11,9 @@ public final class JournalMigrations {
 
   private JournalMigrations() {}
 
-  /** A drone did not yet report a standstill of its process. */
+  /**
+   * Drones did not yet report standstills. Zero stands for none that is known, and is not shown.
+   */
   private static void to34(ObjectNode entry) {
     for (JsonNode snapshot : List.of(entry.at("/envelope/message/snapshot"), entry.path("part"))) {
       if (snapshot.path("drone") instanceof ObjectNode drone) {

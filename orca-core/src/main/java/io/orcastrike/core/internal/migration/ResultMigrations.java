@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -36,7 +37,27 @@ public final class ResultMigrations {
     }
   }
 
-  private static void reportTo10(ObjectNode report) {}
+  private static void reportTo10(ObjectNode report) {
+    new FaultsOfFormat9(report).convertAllIn(report);
+    if (report.at("/info/launch") instanceof ObjectNode launch) {
+      String run = launch.path("run").asText();
+      launch.putIfAbsent(
+          "runWithoutBaseline", launch.textNode(run.contains("baseline") ? "" : run));
+    }
+    boolean noRequestFailed = report.at("/measured/failed").asLong() == 0;
+    for (JsonNode each : report.path("checks")) {
+      // For any other check, it stays unknown.
+      if (each instanceof ObjectNode check
+          && (noRequestFailed || check.path("failed").asLong() == 0)) {
+        check.putIfAbsent("failedWithRequest", check.numberNode(0));
+      }
+    }
+    for (JsonNode finding : report.path("findings")) {
+      if (finding.path("evidence") instanceof ArrayNode evidence) {
+        finding.path("statements").forEach(evidence::add);
+      }
+    }
+  }
 
   private static void comparisonTo10(ObjectNode comparison) {
     // A comparison without this field never excused a slower run.

@@ -34,6 +34,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
@@ -101,6 +102,8 @@ public final class Codec {
     values.addSerializer(new DistributionSerializer());
     values.addDeserializer(Distribution.class, new DistributionDeserializer());
     encodeAs(values, Duration.class, Long.class, Duration::toNanos, Duration::ofNanos);
+    // Only a stored result can lack such a count.
+    encodeAs(values, OptionalLong.class, Long.class, OptionalLong::orElseThrow, OptionalLong::of);
     encodeAs(
         values,
         OptionalDouble.class,

@@ -195,7 +195,8 @@ public record Measurements(
    */
   CheckResult withoutFailedRequests(String name) {
     CheckResult check = whole.check(name);
-    long failed = check.failed() - Math.min(check.failedWithRequest(), measured().failed());
+    long failed =
+        check.failed() - Math.min(check.failedWithRequest().orElseThrow(), measured().failed());
     return new CheckResult("", name, check.passed(), failed, 0);
   }
 

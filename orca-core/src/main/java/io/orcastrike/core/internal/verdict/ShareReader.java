@@ -103,7 +103,7 @@ sealed interface ShareReader extends MetricReader {
     }
 
     private Sample sample(CheckResult check) {
-      long failed = check.failed() - (isDefault ? check.failedWithRequest() : 0);
+      long failed = check.failed() - (isDefault ? check.failedWithRequest().orElseThrow() : 0);
       return Sample.of(
           (double) check.passed(), (double) (check.passed() + failed), (double) failed);
     }

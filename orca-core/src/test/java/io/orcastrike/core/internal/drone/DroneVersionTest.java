@@ -23,7 +23,6 @@ class DroneVersionTest {
         throw new TestNotFoundException(test);
       };
 
-  /** Without the optional field {@code run}. */
   private static final String ROLL_CALL =
       """
       {"header": {"version": %s, "run": "r", "leader": "l", "sender": "l", "number": 1, "sentAt": 1},
@@ -31,7 +30,7 @@ class DroneVersionTest {
       """;
 
   @Test
-  void answersLeadersOfAnyPatchAndOfThePreviousMinorRelease() throws Exception {
+  void answersLeadersOfAnotherReleaseWithTheSameMessages() throws Exception {
     assertThat(answerTo("1.9.5")).isInstanceOf(Message.Status.class);
     assertThat(answerTo("1.8.0")).isInstanceOf(Message.Status.class);
   }

@@ -30,6 +30,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -60,6 +61,7 @@ final class WireFormat {
   WireFormat() throws IOException {
     ResultRecords.forEach(encodedAs::put);
     encodedAs.put(PlanOverrides.class, EncodedOverrides.class);
+    encodedAs.put(OptionalLong.class, long.class);
     encodedAs.put(OptionalDouble.class, double[].class);
     for (Message message : Messages.all()) {
       typeNames.put(message.getClass(), encoded(message).get("type").asText());

@@ -7,6 +7,9 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.cli.TestConsole;
+import io.orcastrike.core.internal.migration.ResultMigrations;
+import io.orcastrike.core.internal.protocol.IntervalReader;
+import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.probes.JvmProbe;
 import io.orcastrike.probes.PostgresProbe;
 import io.orcastrike.probes.PrometheusProbe;
@@ -16,7 +19,9 @@ import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.DroneInterval;
 import io.orcastrike.result.Fault;
+import io.orcastrike.result.RecordedInterval;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
 import java.io.IOException;
@@ -34,8 +39,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Reads what earlier releases wrote. Users keep such files, so if a test fails, change the reader
- * and never the archive. RELEASING.md adds an archive for each release.
+ * Reads what earlier releases wrote. Users keep such files, so if a test fails, change a migration
+ * and never the archive. Those that are named after a commit were written by that commit.
  */
 class EarlierReleasesTest {
   private static final JsonMapper JSON = new JsonMapper();
@@ -43,16 +48,41 @@ class EarlierReleasesTest {
   /** An example of each kind of fault and remark. Like the archives, an example never changes. */
   private static final Path KINDS = Path.of("src/test/releases/kinds.json");
 
-  /** The paths of the texts that each release words or compresses differently. */
+  /** The paths of what each release words or compresses differently. */
   private static final Pattern REWRITTEN =
-      Pattern.compile(".*/(explanation|histogram|reference/(reasons|warnings)/\\d+)");
+      Pattern.compile(
+          "/schema|/answer|.*/(explanation|histogram)|(/baseline/reference)?/(reasons|warnings)");
+
+  /** The paths of what format 10 holds in another form. {@code Format9Test} covers them. */
+  private static final Pattern CONVERTED =
+      Pattern.compile(REWRITTEN + "|.*/(faults|remark|findings/\\d+/statements)");
 
   @TempDir Path folder;
 
-  static List<Path> releases() throws IOException {
+  static List<Path> archives() throws IOException {
     try (Stream<Path> files = Files.list(Path.of("src/test/releases"))) {
       return files.filter(file -> file.toString().endsWith(".zip")).sorted().toList();
     }
+  }
+
+  static List<Path> releases() throws IOException {
+    return archivesWith("baseline");
+  }
+
+  static List<Path> journals() throws IOException {
+    return archivesWith("killed");
+  }
+
+  private static List<Path> archivesWith(String name) throws IOException {
+    List<Path> found = new ArrayList<>();
+    for (Path archive : archives()) {
+      try (FileSystem zip = FileSystems.newFileSystem(archive)) {
+        if (Files.exists(zip.getPath(name))) {
+          found.add(archive);
+        }
+      }
+    }
+    return found;
   }
 
   @ParameterizedTest
@@ -125,17 +155,61 @@ class EarlierReleasesTest {
 
   /** The reader ignores unknown fields, so a renamed one would be lost without an error. */
   @ParameterizedTest
-  @MethodSource("releases")
-  void keepsEveryFieldAndFigure(Path release) throws IOException {
-    unpack(release);
-
-    for (String run : List.of("passed", "failed", "diagnosed")) {
-      ObjectNode stored = (ObjectNode) JSON.readTree(result(run).toFile());
-      stored.remove(List.of("answer", "reasons", "warnings")); // each release may reword them
-      JsonNode read = JSON.readTree(ResultJson.text(ResultJson.readConclusion(result(run))));
-
-      assertKept(run, stored, read);
+  @MethodSource("archives")
+  void keepsEveryVerdictFieldAndFigure(Path archive) throws IOException {
+    unpack(archive);
+    List<Path> results;
+    try (Stream<Path> files = Files.walk(folder, 2)) {
+      results = files.filter(file -> file.toString().endsWith(".json")).toList();
     }
+
+    assertThat(results).isNotEmpty();
+    for (Path result : results) {
+      JsonNode stored = JSON.readTree(result.toFile());
+      JsonNode read = JSON.readTree(ResultJson.text(ResultJson.readConclusion(result)));
+
+      assertKept("", stored, read, ResultMigrations.format(stored) == 9 ? CONVERTED : REWRITTEN);
+      assertThat(orca(0, "report", result.toString()))
+          .startsWith(stored.at("/answer/outcome").asText().split(",")[0]);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("journals")
+  void recoversKilledRun(Path archive) throws IOException {
+    unpack(archive);
+    long started = 0;
+    try (JournalFile journal = JournalFile.open(folder.resolve("killed/private/journal"))) {
+      for (byte[] entry = journal.next(); entry != null; entry = journal.next()) {
+        for (JsonNode each :
+            JSON.readTree(entry).at("/entry/envelope/message/snapshot/workloads")) {
+          started += each.get("started").asLong();
+        }
+      }
+    }
+
+    assertThat(orca(0, "report", "killed")).contains("partial result");
+
+    RunReport report = ResultJson.read(result("killed")).report();
+    assertThat(report.iterationTotals().started()).isPositive().isEqualTo(started);
+    assertThat(report.checks()).singleElement().matches(check -> check.passed() > 0);
+  }
+
+  @ParameterizedTest
+  @MethodSource("journals")
+  void readsEveryInterval(Path archive) throws IOException {
+    unpack(archive);
+    long requests = 0;
+    try (IntervalReader intervals = IntervalReader.open(folder.resolve("passed"))) {
+      for (RecordedInterval next = intervals.next(); next != null; next = intervals.next()) {
+        requests += next instanceof DroneInterval drone ? drone.measured().count() : 0;
+      }
+      intervals.checkEnd();
+    }
+
+    assertThat(requests)
+        .isPositive()
+        .isEqualTo(JSON.readTree(result("passed").toFile()).at("/measured/count").asLong());
   }
 
   /** A comparison tells by these names whether two runs had the same probes. */
@@ -149,7 +223,7 @@ class EarlierReleasesTest {
 
   @Test
   void readsEveryKindOfFaultAndRemark() throws IOException {
-    unpack(releases().getFirst());
+    unpack(Path.of("src/test/releases/7cd92348f.zip"));
     JsonNode kinds = JSON.readTree(KINDS.toFile());
     ObjectNode stored = (ObjectNode) JSON.readTree(result("failed").toFile());
     stored.set("faults", kinds.get("faults"));
@@ -162,7 +236,7 @@ class EarlierReleasesTest {
 
     JsonNode read = JSON.readTree(ResultJson.text(ResultJson.readConclusion(result("failed"))));
 
-    assertKept("", stored.retain("faults", "thresholds"), read);
+    assertKept("", stored.retain("faults", "thresholds"), read, REWRITTEN);
     assertHasExamples(Fault.class, kinds.get("faults").findValuesAsText("kind"));
     assertHasExamples(Remark.class, kinds.get("remarks").findValuesAsText("kind"));
   }
@@ -177,19 +251,23 @@ class EarlierReleasesTest {
     }
   }
 
-  private static void assertKept(String path, JsonNode stored, JsonNode read) {
+  private static void assertKept(String path, JsonNode stored, JsonNode read, Pattern skipped) {
+    if (skipped.matcher(path).matches()) {
+      return;
+    }
     assertThat(read.getNodeType()).as(path).isEqualTo(stored.getNodeType());
     if (stored.isObject()) {
       stored
           .fieldNames()
-          .forEachRemaining(key -> assertKept(path + "/" + key, stored.path(key), read.path(key)));
+          .forEachRemaining(
+              key -> assertKept(path + "/" + key, stored.path(key), read.path(key), skipped));
     } else if (stored.isArray()) {
       for (int i = 0; i < stored.size(); i++) {
-        assertKept(path + "/" + i, stored.path(i), read.path(i));
+        assertKept(path + "/" + i, stored.path(i), read.path(i), skipped);
       }
     } else if (stored.isNumber()) {
       assertThat(read.doubleValue()).as(path).isEqualTo(stored.doubleValue());
-    } else if (!REWRITTEN.matcher(path).matches()) {
+    } else {
       assertThat(read.asText()).as(path).isEqualTo(stored.asText());
     }
   }

@@ -35,7 +35,9 @@ public record CheckCount(
     for (CheckResult each : report.checks()) {
       String name = each.name();
       long left = requestsLeft.getOrDefault(name, report.measured().failed());
-      long asRequest = limited.contains(name) ? 0 : Math.min(each.failedWithRequest(), left);
+      // The releases that did not record this count left no failure out.
+      long withRequest = each.failedWithRequest().orElse(0);
+      long asRequest = limited.contains(name) ? 0 : Math.min(withRequest, left);
       requestsLeft.put(name, left - asRequest);
       counts.add(
           new CheckCount(

@@ -103,7 +103,9 @@ class FailuresInAPassTest extends Cases {
             })
         .threshold(errorRate().below(0.3));
 
-    assertThat(assertPasses(1).checks()).hasSize(2).allMatch(it -> it.failedWithRequest() == 20);
+    assertThat(assertPasses(1).checks())
+        .hasSize(2)
+        .allMatch(it -> it.failedWithRequest().orElseThrow() == 20);
   }
 
   @Test
