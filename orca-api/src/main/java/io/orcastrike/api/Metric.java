@@ -113,6 +113,16 @@ public sealed interface Metric permits AbstractMetric {
     return new OfScenarios(Definition.of(Kind.LOST_CONNECTIONS, "lostConnections"));
   }
 
+  /**
+   * Returns the share of the successful requests of a name, 0 to 1, that had a redirect which the
+   * test did not expect. A threshold on it replaces the default on expired sessions for that name.
+   * Only available for the whole run.
+   */
+  @Experimental
+  static WithMaximum redirected(String request) {
+    return new WithMaximum(Definition.of(Kind.REDIRECTED, "redirected").named(request));
+  }
+
   /** Returns the share of planned iterations, 0 to 1, that were dropped, whatever the cause. */
   static WithMaximum dropped() {
     return new WithMaximum(Definition.of(Kind.DROPPED, "dropped"));

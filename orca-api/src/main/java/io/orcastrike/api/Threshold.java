@@ -72,6 +72,8 @@ public final class Threshold {
     ERROR_RATE(Unit.SHARE, MAXIMUM, WINDOWS),
     /** The share of sockets and streams that were lost. */
     LOST_CONNECTIONS(Unit.SHARE, MAXIMUM),
+    /** The share of a step's successful requests that were redirected unexpectedly. */
+    REDIRECTED(Unit.SHARE, MAXIMUM),
     /** The share of checks that passed. */
     CHECK_RATE(Unit.SHARE, MINIMUM, WINDOWS),
     /** A custom counter. */

@@ -49,7 +49,14 @@ record ThresholdRules(Threshold threshold, Plan plan, Mistakes mistakes) {
     switch (threshold.metric().kind()) {
       case LATENCY -> checkNotNegative("a duration");
       case THROUGHPUT -> checkNotNegative("a rate");
-      case DROPPED, INTERRUPTED, FAILED_TIME, ERROR_RATE, LOST_CONNECTIONS, CHECK_RATE, SHARE ->
+      case DROPPED,
+          INTERRUPTED,
+          FAILED_TIME,
+          ERROR_RATE,
+          LOST_CONNECTIONS,
+          REDIRECTED,
+          CHECK_RATE,
+          SHARE ->
           checkShare();
       case COUNT, LEDGER -> checkNotNegative("a count");
       case COST -> checkNotNegative("a cost");
@@ -60,7 +67,7 @@ record ThresholdRules(Threshold threshold, Plan plan, Mistakes mistakes) {
 
   private void checkSubject(String name) {
     switch (threshold.metric().kind()) {
-      case LATENCY, THROUGHPUT, COUNT, ERROR_RATE -> mistakes.checkName("step", name);
+      case LATENCY, THROUGHPUT, COUNT, ERROR_RATE, REDIRECTED -> mistakes.checkName("step", name);
       case CHECK_RATE -> mistakes.checkName("check", name);
       case DISTRIBUTION -> mistakes.checkName("distribution", name);
       case COUNTER, COST -> mistakes.checkName("counter", name);

@@ -93,6 +93,7 @@ class ThresholdParserTest {
         Metric.interrupted().atMost(0),
         Metric.interrupted().scenario(name).below(0.5),
         Metric.lostConnections().below(0.01),
+        Metric.redirected(name).atMost(0.1),
         Metric.lostConnections().scenario(name).atMost(1),
         Metric.slowdown().below(2),
         Metric.perIteration(Cost.SQL_STATEMENTS).atMost(5),

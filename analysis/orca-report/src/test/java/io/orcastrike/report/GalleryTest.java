@@ -936,6 +936,57 @@ class GalleryTest {
   }
 
   @Test
+  void failsOnALeak() throws Exception {
+    buyers()
+        .scenario(
+            "buy",
+            it -> {
+              buy(it);
+              it.record("own marks seen", true);
+              it.check("no leaks", it.number() != 120);
+            });
+
+    assertAnswer("failed-leak", report());
+  }
+
+  @Test
+  void cannotJudgeLeaksWithoutOwnMarks() throws Exception {
+    buyers()
+        .scenario(
+            "buy",
+            it -> {
+              buy(it);
+              it.record("own marks seen", false);
+              it.check("no leaks", true);
+            });
+
+    assertAnswer("failed-without-own-marks", report());
+  }
+
+  @Test
+  void failsOnExpiredSessions() throws Exception {
+    buyers()
+        .scenario(
+            "buy",
+            it -> {
+              call(it, "catalog", 40);
+              ClientRequest account = ClientIteration.of(it).request("account");
+              account.run(
+                  () -> {
+                    boolean hasExpired = it.number() >= 100;
+                    run.sleep(hasExpired ? 10 : 900);
+                    if (hasExpired) {
+                      account.redirected("/login", false);
+                    }
+                    return null;
+                  });
+            })
+        .threshold(QUICK);
+
+    assertAnswer("failed-expired-sessions", report());
+  }
+
+  @Test
   void failsOnThroughput() throws Exception {
     buyers()
         .scenario("buy", this::buy)

@@ -189,6 +189,28 @@ class HttpRunTest {
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
   }
 
+  @ParameterizedTest
+  @Tag("machine")
+  @ValueSource(booleans = {false, true})
+  void failsIfSessionsExpireUnlessTheRedirectIsExpected(boolean isExpected) throws Exception {
+    target.on(
+        "/account",
+        each ->
+            Target.answer(
+                each, served.incrementAndGet() > 2 ? 302 : 200, "", "Location", "/login"));
+
+    RunReport report =
+        run(
+            LoadProfile.users(1).hold(Duration.ofSeconds(9)).warmUp(Duration.ofSeconds(2)),
+            it -> {
+              http.user(it).step("account").acceptStatus(isExpected ? 302 : 404).get("/account");
+              it.pause(Duration.ofMillis(100));
+            });
+
+    assertThat(report.verdict()).isEqualTo(isExpected ? Verdict.PASSED : Verdict.FAILED);
+    assertThat(report.redirects().getFirst().destinations().getFirst().path()).isEqualTo("/login");
+  }
+
   @Test
   @Tag("slow")
   void failsOnOneLeakInTheWarmUpThatTheTestCatches() throws Exception {

@@ -115,7 +115,8 @@ public interface ClientRequest {
    * secrets masked and ids replaced by a placeholder. The last call counts.
    *
    * @param path where it ended, without the query or any token that the client has sent
-   * @param expected false if Orca should warn when other requests of this name are not redirected
+   * @param expected false if it may be due to an expired session. Orca then warns if other requests
+   *     of this name are not redirected, and fails the run if they were served only at first
    */
   void redirected(String path, boolean expected);
 

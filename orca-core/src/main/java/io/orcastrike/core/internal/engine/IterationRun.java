@@ -212,6 +212,10 @@ public final class IterationRun implements RunningIteration {
     return due;
   }
 
+  void markFirstVisit() {
+    state.markFirstVisit();
+  }
+
   boolean hasUserLeft() {
     return state.departure() != null;
   }

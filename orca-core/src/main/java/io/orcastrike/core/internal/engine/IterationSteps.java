@@ -6,6 +6,7 @@ import static io.orcastrike.core.internal.recorder.Arguments.checkStep;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.RequestDetails;
 import io.orcastrike.api.internal.UserLeftException;
+import io.orcastrike.core.internal.metrics.Redirect;
 import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.recorder.Arguments;
@@ -258,8 +259,16 @@ final class IterationSteps {
   private void recordRequest(@Nullable OpenStep openStep, Call call) {
     ScenarioRecorder.Step step = openStep == null ? null : openStep.step();
     OpenStep group = openStep == null ? null : openStep.group();
-    Reply reply =
-        recorder.recordRequest(step, call, openStep == null ? Reply.NONE : openStep.reply(call));
+    Reply reported = openStep == null ? Reply.NONE : openStep.reply(call);
+    Reply reply = recorder.recordRequest(step, call, reported);
+    if (step != null && call.outcome() == IterationOutcome.SUCCEEDED) {
+      Redirect to = reported.redirect();
+      if (to == null || to.expected()) {
+        step.streak().served(call.begin(), state.isFirstVisit());
+      } else {
+        step.streak().redirected(to.path(), state.lapStart().orElse(state.start()), call.end());
+      }
+    }
     boolean warm = recorder.isWarmUp(call);
     count(group, call, warm);
     if (call.outcome() == IterationOutcome.FAILED && !workload.schedule().hasArrivals()) {

@@ -186,6 +186,7 @@ public record MetricsSnapshot(
    * @param departures by workload, up to then
    * @param looped the scenarios in which a loop has completed a lap, up to then
    * @param mergedNames a few of the names that the drone could not keep apart so far
+   * @param streaks of the requests whose latest calls were all redirected unexpectedly
    */
   @RecordBuilder
   public record DroneStats(
@@ -201,7 +202,8 @@ public record MetricsSnapshot(
       Map<String, Long> stoppedMicros,
       Map<String, Departures> departures,
       List<String> looped,
-      List<String> mergedNames) {
+      List<String> mergedNames,
+      List<RedirectStreak> streaks) {
     /** Nothing known. */
     public static final DroneStats UNKNOWN =
         DroneStatsBuilder.builder()
@@ -218,6 +220,7 @@ public record MetricsSnapshot(
       departures = Map.copyOf(departures);
       looped = looped.stream().distinct().toList();
       mergedNames = List.copyOf(mergedNames);
+      streaks = List.copyOf(streaks);
     }
   }
 

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  */
 public final class NameLimit {
   /** The same limit as for names in a plan. */
-  static final int MAX_LENGTH = 200;
+  public static final int MAX_LENGTH = 200;
 
   private final Set<String> reserved;
   private final FairQuota<String> room;

@@ -66,6 +66,7 @@ final class OpenInterval {
             .departures(Map.of())
             .looped(List.of())
             .mergedNames(List.of())
+            .streaks(List.of())
             .build();
     MetricsSnapshot taken = counts.snapshot(from, to, generator);
     counts = new MetricsAggregator();

@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.migration;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Converts the entries of journals and interval files. An entry's {@code type} tells its kind. */
 public final class JournalMigrations {
@@ -15,12 +16,19 @@ public final class JournalMigrations {
    * Drones did not yet report standstills. Zero stands for none that is known, and is not shown.
    */
   private static void to34(ObjectNode entry) {
+    forEachDrone(entry, drone -> drone.put("standstillMicros", 0));
+  }
+
+  /** A drone did not yet report streaks of redirects. */
+  private static void to35(ObjectNode entry) {
+    forEachDrone(entry, drone -> drone.putArray("streaks"));
+  }
+
+  private static void forEachDrone(ObjectNode entry, Consumer<ObjectNode> change) {
     for (JsonNode snapshot : List.of(entry.at("/envelope/message/snapshot"), entry.path("part"))) {
       if (snapshot.path("drone") instanceof ObjectNode drone) {
-        drone.put("standstillMicros", 0);
+        change.accept(drone);
       }
     }
   }
-
-  private static void to35(ObjectNode entry) {}
 }

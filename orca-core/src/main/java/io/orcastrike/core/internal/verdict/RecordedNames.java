@@ -89,7 +89,7 @@ public final class RecordedNames {
         .flatMap(
             name ->
                 switch (metric.kind()) {
-                  case LATENCY, ERROR_RATE, THROUGHPUT, COUNT ->
+                  case LATENCY, ERROR_RATE, THROUGHPUT, COUNT, REDIRECTED ->
                       unknown(name, steps(Inspection.selector(metric)));
                   case CHECK_RATE -> unknown(name, checks);
                   case SHARE -> unknown(name, shares);

@@ -130,6 +130,7 @@ final class RunThresholds {
         unmet.add(each);
       }
     }
+    new ExpiredSessions(run).breach(periods).ifPresent(results::add);
     List<ThresholdResult> ofData = new ArrayList<>(verified);
     leaks.breach(run, periods, results).ifPresent(ofData::add);
     for (ThresholdResult each : ofData) {
@@ -164,6 +165,7 @@ final class RunThresholds {
   private boolean heldAtEnd(Measurements run) {
     return lastSuccess > LastSeconds.start(run.periods())
         && planned.stream().allMatch(each -> each.evaluator().heldAtEnd(run))
-        && defaults.heldAtEnd(run);
+        && defaults.heldAtEnd(run)
+        && new ExpiredSessions(run).breach(FailurePeriods.withoutRecovery(run.periods())).isEmpty();
   }
 }

@@ -50,6 +50,7 @@ record ThresholdEvaluators(Plan plan, Slowdowns slowdowns) {
     return switch (metric.kind()) {
       case TARGET -> new TargetEvaluator(threshold);
       case COST -> new CostEvaluator(threshold);
+      case REDIRECTED -> new RedirectEvaluator(threshold);
       case SLOWDOWN -> slowdowns.evaluator(threshold, origin);
       // The tracker has a case for each kind, which says how to read its figure.
       default -> new ThresholdTracker(threshold, origin, Inspection.selector(metric));

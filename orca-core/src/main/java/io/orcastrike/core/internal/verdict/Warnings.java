@@ -8,7 +8,6 @@ import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
 import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.BuiltInCounters;
-import io.orcastrike.api.internal.PathIds;
 import io.orcastrike.core.internal.load.Grace;
 import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.Schedule;
@@ -294,6 +293,7 @@ record Warnings(Measurements run) {
             each ->
                 unexpected(each)
                     >= Math.max(Measurements.MIN_CASES, MIN_REDIRECTED * each.succeeded()))
+        .filter(each -> !RedirectEvaluator.isPlanned(run, each.request()))
         .sorted(Comparator.comparingLong(Warnings::unexpected).reversed())
         .flatMap(this::redirectedToOnePage)
         .findFirst();
@@ -304,7 +304,7 @@ record Warnings(Measurements run) {
     Fault.Place place = run.place(result.scenario(), result.request());
     return result.destinations().stream()
         .filter(to -> to.unexpected() >= ONE_DESTINATION * unexpected(result))
-        .filter(to -> !to.path().equals(Stats.OTHER) && !to.path().contains(PathIds.PLACEHOLDER))
+        .filter(to -> ExpiredSessions.isOnePage(to.path()))
         .map(to -> new Fault.RequestsRedirected(place, to.path(), to.count(), result.succeeded()));
   }
 

@@ -27,7 +27,7 @@ public record Breach(RunReport report, ThresholdResult result) {
       return switch (kind) {
         case ERROR_RATE, FAILED_TIME, LOST_CONNECTIONS -> ERRORS;
         case LATENCY, SLOWDOWN, DROPPED -> SPEED;
-        case CHECK_RATE, LEDGER, FINAL_CHECK -> DATA;
+        case REDIRECTED, CHECK_RATE, LEDGER, FINAL_CHECK -> DATA;
         default -> OTHER;
       };
     }
@@ -187,6 +187,9 @@ public record Breach(RunReport report, ThresholdResult result) {
   boolean covers(Fault warning) {
     return switch (warning) {
       case Fault.Stall it -> period().flatMap(Period::stall).equals(Optional.of(it));
+      case Fault.RequestsRedirected it ->
+          fault().orElse(null) instanceof Fault.RequestsRedirected own
+              && own.path().equals(it.path());
       case Fault.Slowdown it -> hasFailed(Topic.SPEED);
       case Fault.StepFailed it -> hasFailed(Topic.ERRORS);
       case Fault.IterationsFailed it -> hasFailed(Topic.ERRORS);

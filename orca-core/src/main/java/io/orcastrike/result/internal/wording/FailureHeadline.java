@@ -116,14 +116,16 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
   }
 
   private static String verb(Breach breach) {
-    if (ThresholdResults.isOfLeaks(breach.result())) {
-      return "leaked data";
-    }
     return switch (breach.topic()) {
       case ERRORS -> "had errors";
       case SPEED -> "was too slow";
       case DATA ->
-          breach.result().kind() == Threshold.Kind.CHECK_RATE ? "failed a check" : "had wrong data";
+          switch (breach.result().kind()) {
+            case CHECK_RATE ->
+                ThresholdResults.isOfLeaks(breach.result()) ? "leaked data" : "failed a check";
+            case REDIRECTED -> "redirected its users";
+            default -> "had wrong data";
+          };
       case OTHER -> "missed a limit";
     };
   }

@@ -67,6 +67,7 @@ public final class MetricWords {
       case SLOWDOWN -> "slowdown factor" + where;
       case INTERRUPTED -> "cut-off share" + where;
       case LOST_CONNECTIONS -> "lost connections" + where;
+      case REDIRECTED -> "redirected calls of " + name;
       case DROPPED -> "dropped arrivals" + (metric.subject().isEmpty() ? "" : " of " + name);
       case FAILED_TIME -> "time that " + name + " lost to errors";
       case CHECK_RATE -> "pass rate of " + name;

@@ -33,6 +33,11 @@ public final class NextStepChooser {
           "store user.mark() in each user's private data, and request a page that shows it in"
               + " full");
 
+  private static final List<Line> KEEP_SESSIONS =
+      say(
+          "if the sessions expired, make them outlast the run, or log in again. If the redirect is"
+              + " intended, add acceptStatus(302) to the call");
+
   private static final List<Line> CHECK_ADDRESS =
       say("check the address in the test, and that the service is running");
 
@@ -141,6 +146,7 @@ public final class NextStepChooser {
             error.map(it -> BY_STATUS.get(it.key().status())).map(NextSteps::say),
             oneIteration(wrong, error).map(step -> join(step, alsoLog)),
             row(kind == Kind.LEDGER, say("look for those ids in the service's log")),
+            row(kind == Kind.REDIRECTED, KEEP_SESSIONS),
             row(isInLog, log),
             row(wrong.mayBeDueToSlowness() && symptoms.isSlow(), afterProbes(worst, log)))
         .flatMap(Optional::stream)

@@ -40,7 +40,7 @@ public record ThresholdLabels(ThresholdResult result) {
     return switch (result.kind()) {
       case FINAL_CHECK -> "the " + result.description() + " failed";
       case LEDGER -> "the number of " + measured + (result.bound() == 0 ? "" : limit);
-      case ERROR_RATE, LOST_CONNECTIONS, DROPPED -> "the share of " + measured + limit;
+      case ERROR_RATE, LOST_CONNECTIONS, REDIRECTED, DROPPED -> "the share of " + measured + limit;
       default -> measured + limit;
     };
   }
@@ -50,9 +50,11 @@ public record ThresholdLabels(ThresholdResult result) {
     return side() + bound();
   }
 
-  /** Tells whether it is the one kind of default that does not pass at its bound. */
+  /** Tells whether it is a default on errors that does not pass at its bound. */
   public boolean mustSucceedOnce() {
-    return isDefault() && !result.comparison().passes(result.bound(), result.bound());
+    return isDefault()
+        && result.kind() == Threshold.Kind.ERROR_RATE
+        && !result.comparison().passes(result.bound(), result.bound());
   }
 
   /** Returns the limit for a column with that title. */

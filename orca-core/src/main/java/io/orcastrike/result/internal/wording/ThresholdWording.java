@@ -219,6 +219,9 @@ public final class ThresholdWording {
       return Optional.of(
           ".threshold(p95().step(%s).below(…))".formatted(literal(it.place().step())));
     }
+    if (result.kind() == Kind.REDIRECTED) {
+      return result.step().map(it -> ".threshold(redirected(%s).atMost(1))".formatted(literal(it)));
+    }
     return Optional.of(result)
         .filter(it -> it.kind() != Kind.LEDGER && it.kind() != Kind.FINAL_CHECK)
         .filter(it -> !ThresholdResults.isOfLeaks(it))

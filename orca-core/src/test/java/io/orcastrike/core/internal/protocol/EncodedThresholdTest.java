@@ -31,6 +31,7 @@ class EncodedThresholdTest {
           Metric.slowdown().scenario(NAME),
           Metric.interrupted(),
           Metric.lostConnections().scenario(NAME),
+          Metric.redirected(NAME),
           Metric.dropped(),
           Metric.dropped(NAME),
           Metric.failedTime(NAME),

@@ -4,6 +4,7 @@ import io.orcastrike.api.Statistic;
 import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.limit.ChartedLimit;
 import io.orcastrike.report.internal.table.Table;
@@ -13,10 +14,13 @@ import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.wording.Breach;
 import io.orcastrike.result.internal.wording.ThresholdResults;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -24,6 +28,7 @@ import java.util.stream.Stream;
 final class RequestFigures {
   private static final int MAX_ROWS = 10;
   private static final int MAX_WAITS = 4;
+  private static final int MAX_PATH = 24;
 
   private final RunReport report;
 
@@ -118,7 +123,25 @@ final class RequestFigures {
       addTime(table, "p" + Formats.exact(percent()), row -> row.stats.percentile(percent()));
       addTime(table, "max", row -> row.stats.max());
     }
+    if (table.rows().stream().anyMatch(row -> !destination(row).isEmpty())) {
+      table.text("ended at", this::destination);
+    }
     return table;
+  }
+
+  /** Returns where a request ended most often, if most of its successful calls were redirected. */
+  private String destination(Row row) {
+    Map<String, Long> counts = new TreeMap<>();
+    report.redirects().stream()
+        .filter(each -> each.request().equals(row.stats.name()))
+        .flatMap(each -> each.destinations().stream())
+        .forEach(each -> counts.merge(each.path(), each.count(), Long::sum));
+    long redirected = counts.values().stream().mapToLong(Long::longValue).sum();
+    if (2 * redirected <= row.stats.succeeded()) {
+      return "";
+    }
+    String path = Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
+    return TextClipper.text(path, MAX_PATH) + (counts.size() > 1 ? ", …" : "");
   }
 
   private static boolean hasTimes(List<Row> rows) {

@@ -88,7 +88,7 @@ public record FigureOverTime(
           case LATENCY, SLOWDOWN, DROPPED, INTERRUPTED, COST ->
               Stream.of(times, successes, failures);
           case FAILED_TIME, LOST_CONNECTIONS -> Stream.of(failures, successes);
-          case CHECK_RATE, FINAL_CHECK, COUNTER, DISTRIBUTION, SHARE -> Stream.empty();
+          case REDIRECTED, CHECK_RATE, FINAL_CHECK, COUNTER, DISTRIBUTION, SHARE -> Stream.empty();
           default -> Stream.of(successes, failures);
         };
     return candidates.filter(FigureOverTime::isVisible).findFirst();

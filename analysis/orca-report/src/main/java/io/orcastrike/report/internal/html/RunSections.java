@@ -54,7 +54,10 @@ final class RunSections {
     SlowestSection.write(folded, report);
     TracesSection.write(folded, report);
     RedirectsSection.write(
-        body.shownIf(!report.faults(Fault.RequestsRedirected.class).isEmpty()), report.redirects());
+        body.shownIf(
+            broke.test(Threshold.Kind.REDIRECTED)
+                || !report.faults(Fault.RequestsRedirected.class).isEmpty()),
+        report.redirects());
     ConnectionsSection.write(
         body.shownIf(broke.test(Threshold.Kind.LOST_CONNECTIONS)), report.connections());
     CustomMetricsSection.writeChecks(body.shownIf(broke.test(Threshold.Kind.CHECK_RATE)), report);

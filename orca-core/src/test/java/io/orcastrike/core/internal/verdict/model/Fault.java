@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.verdict.model;
 import static io.orcastrike.core.internal.verdict.model.Design.logUniform;
 import static io.orcastrike.core.internal.verdict.model.Design.pick;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -31,12 +32,16 @@ record Fault(Type type, String step, double from, double to, double amount) {
     /** Jobs are accepted and never finished, so polls do not end. */
     LOST_JOBS,
     /** Answers have the wrong content. */
-    WRONG_ANSWERS
+    WRONG_ANSWERS,
+    /**
+     * Requests are redirected to the login page. It is never drawn, so that seeds keep their runs.
+     */
+    EXPIRED_SESSIONS
   }
 
   /** Draws a fault. A target that is evenly slow from the start is not one: nobody could tell. */
   static Fault draw(RandomGenerator random, Design design, History healthy) {
-    Type type = pick(random, Type.values());
+    Type type = pick(random, EnumSet.range(Type.REFUSALS, Type.WRONG_ANSWERS).toArray(Type[]::new));
     List<String> steps =
         design.steps().filter(step -> canStrike(type, step)).map(Design.Step::name).toList();
     if (steps.isEmpty()) {

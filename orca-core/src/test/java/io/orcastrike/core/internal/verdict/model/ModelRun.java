@@ -6,6 +6,7 @@ import io.orcastrike.result.RunReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -20,12 +21,14 @@ public final class ModelRun {
   private final History undisturbed;
   private final History history;
 
-  private ModelRun(long seed) {
+  private ModelRun(long seed, BiFunction<Design, Fault, Fault> choice) {
     RandomGenerator random = new SplittableRandom(seed);
     this.seed = seed;
     design = Design.draw(random);
     healthy = Simulation.run(design, Fault.NONE, Disturbance.NONE, seed);
-    fault = random.nextInt(5) < 2 ? Fault.NONE : Fault.draw(random, design, healthy);
+    fault =
+        choice.apply(
+            design, random.nextInt(5) < 2 ? Fault.NONE : Fault.draw(random, design, healthy));
     generator = random.nextInt(5) > 0 ? Disturbance.NONE : Disturbance.draw(random, design);
     for (int i = Design.pick(random, 0, 0, 1, 2, 4); i > 0; i--) {
       limits.add(Limit.draw(random, design, healthy));
@@ -43,7 +46,20 @@ public final class ModelRun {
    * has the thresholds that the guides recommend.
    */
   public static ModelRun of(long seed) {
-    return new ModelRun(seed);
+    return new ModelRun(seed, (design, drawn) -> drawn);
+  }
+
+  /** Draws a run whose sessions expire at some tenth of its length. */
+  static ModelRun withExpiredSessions(long seed) {
+    return new ModelRun(
+        seed,
+        (design, drawn) ->
+            new Fault(
+                Fault.Type.EXPIRED_SESSIONS,
+                "",
+                design.end() * (seed % 10) / 10,
+                Double.POSITIVE_INFINITY,
+                0));
   }
 
   /** Returns Orca's report of this run, if its plan had any further thresholds. */

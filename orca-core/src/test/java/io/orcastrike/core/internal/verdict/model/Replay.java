@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.verdict.model;
 import io.orcastrike.core.internal.leader.RunResults;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import io.orcastrike.core.internal.metrics.Redirect;
 import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.recorder.MeasuredPeriod;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
@@ -295,7 +296,13 @@ final class Replay {
       ScenarioRecorder.Step step =
           scenario.step(
               group.isEmpty() ? null : scenario.step(null, group, null), call.name(), null);
-      scenario.recordRequest(step, recorded(call), Reply.NONE);
+      Redirect to = call.harm() == History.Harm.REDIRECTED ? new Redirect("/login", false) : null;
+      scenario.recordRequest(step, recorded(call), new Reply("", 0, 0, false, to));
+      if (call.succeeded() && to == null) {
+        step.streak().served(nanos(call.begin()), call.isFirstVisit());
+      } else if (call.succeeded()) {
+        step.streak().redirected(to.path(), nanos(call.lap()), nanos(call.end()));
+      }
       if (call.failed()) {
         scenario.error(step, FAILURES.get(call.result()), "", 0, call.trip().user(), List.of());
       }

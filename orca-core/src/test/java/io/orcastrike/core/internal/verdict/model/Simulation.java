@@ -136,7 +136,7 @@ final class Simulation {
         history.drops().add(new History.Drop(load, drone, due, now, !isLate));
       } else {
         inFlight[drone]++;
-        new Walk(this, number, due, load.end(), randomOf(number), walk -> inFlight[drone]--)
+        new Walk(this, number, false, due, load.end(), randomOf(number), walk -> inFlight[drone]--)
             .begin();
       }
     }
@@ -161,13 +161,14 @@ final class Simulation {
         double first = load.start() + joins[i] + curve.firstWait(i, nanos(joins[i])) / 1e9;
         at(
             generator.sleep(user % design.drones(), first, noise),
-            () -> takeTurn(user, leaves[user], randomOf(user)));
+            () -> takeTurn(user, true, leaves[user], randomOf(user)));
       }
     }
 
-    private void takeTurn(int user, double leaves, SplittableRandom random) {
+    private void takeTurn(int user, boolean isFirst, double leaves, SplittableRandom random) {
       if (now < leaves) {
-        new Walk(this, user, now, leaves, random.split(), walk -> awaitTurn(walk, random)).begin();
+        new Walk(this, user, isFirst, now, leaves, random.split(), walk -> awaitTurn(walk, random))
+            .begin();
       }
     }
 
@@ -179,7 +180,7 @@ final class Simulation {
       double until = Math.min(turn, last.leaves);
       at(
           until > now ? last.pauseUntil(until, waits) : now,
-          () -> takeTurn(last.trip.user(), last.leaves, random));
+          () -> takeTurn(last.trip.user(), last.trip.isFirst() && last.threw, last.leaves, random));
     }
   }
 
@@ -215,13 +216,14 @@ final class Simulation {
     Walk(
         Driver driver,
         int user,
+        boolean isFirst,
         double due,
         double leaves,
         RandomGenerator random,
         Consumer<Walk> whenEnded) {
       Design.Journey journey = Design.oneOf(random, driver.load.journeys());
       Grace usual = driver.schedule.grace();
-      this.trip = new Trip(driver.load, journey, user, user % design.drones(), due, now);
+      this.trip = new Trip(driver.load, journey, user, user % design.drones(), due, now, isFirst);
       this.grace = leaves < driver.load.end() ? usual.inRampDown() : usual;
       this.leaves = leaves;
       this.random = random;
@@ -286,6 +288,7 @@ final class Simulation {
           random.nextDouble() < (is(Fault.Type.ERRORS) ? fault.amount() : design.errors());
       Harm harm = delay == 0 ? Harm.NONE : Harm.DELAYED;
       harm = delay >= Math.max(2, 3 * step().median()) ? Harm.SLOW : harm;
+      harm = is(Fault.Type.EXPIRED_SESSIONS) ? Harm.REDIRECTED : harm;
       request = new Open(begin, is(Fault.Type.WRONG_ANSWERS) ? Harm.WRONG : harm);
 
       double deadline = design.timeout() == 0 ? Double.POSITIVE_INFINITY : now + design.timeout();

@@ -466,6 +466,28 @@ final class Truth {
           && !mayHang(calls, from);
     }
 
+    /** Tells whether a request was served at first, and then only redirected on every drone. */
+    private boolean hasExpired(Load load, List<Call> calls) {
+      List<Call> served = only(calls, call -> call.harm() != Harm.REDIRECTED);
+      double last = served.stream().mapToDouble(Call::begin).max().orElse(0);
+      List<Call> later = only(calls, call -> call.harm() == Harm.REDIRECTED && call.end() > last);
+      List<List<Call>> byDrone = by(later, call -> "drone " + call.trip().drone());
+      if (served.stream().allMatch(Call::isFirstVisit)
+          || later.size() < MIN_CASES
+          || later.stream().allMatch(Call::isWarmUp)
+          || byDrone.size() < by(calls, call -> "drone " + call.trip().drone()).size()) {
+        return false;
+      }
+      double from = byDrone.stream().mapToDouble(its -> its.getFirst().end()).max().orElseThrow();
+      double to =
+          later.stream()
+              .filter(call -> isHarsh || call.lap() >= from)
+              .mapToDouble(Call::end)
+              .max()
+              .orElse(from);
+      return Math.min(to, load.end()) - from >= 5 + blur;
+    }
+
     private boolean mayHang(List<Call> calls, double since) {
       return allowsAll(calls.getFirst(), it -> it.step().equals(calls.getFirst().name()))
           || judgedTimes(calls, any -> true).stream().allMatch(it -> it.until() < since + 5 + blur);
@@ -540,6 +562,7 @@ final class Truth {
       Predicate<Limit> namesIt = limit -> limit.step().equals(step);
       rule(step + " never succeeded", onlyFail(counted, min) && !allowsAll(first, namesIt));
       rule(step + " hung", failsForGood(load, calls));
+      rule(step + " expired", hasExpired(load, only(calls, Call::succeeded)));
       boolean isReplaced =
           isCovered(
               first,

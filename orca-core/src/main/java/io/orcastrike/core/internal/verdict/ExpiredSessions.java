@@ -1,0 +1,95 @@
+package io.orcastrike.core.internal.verdict;
+
+import static java.util.stream.Collectors.toMap;
+
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.PathIds;
+import io.orcastrike.core.internal.metrics.RedirectStreak;
+import io.orcastrike.core.internal.metrics.RedirectStreak.Request;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.ThresholdResultData;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The default threshold on a request that was served at first, and from then on only redirected to
+ * one page. Its times are then those of that page, which is usually a quick login form.
+ */
+record ExpiredSessions(Measurements run) {
+  private static final long SECOND = 1_000_000;
+
+  private static final Comparator<RedirectStreak> MOST_CALLS_FIRST =
+      Comparator.comparingLong((RedirectStreak each) -> -each.calls())
+          .thenComparing(each -> each.request().name())
+          .thenComparing(each -> each.request().scenario());
+
+  /** Tells whether a path could be that of a login page, unlike the various hits of a search. */
+  static boolean isOnePage(String path) {
+    return !path.equals(Stats.OTHER) && !path.contains(PathIds.PLACEHOLDER);
+  }
+
+  /** Returns the failure, if any. Expired sessions affect every page, so it names only one. */
+  Optional<ThresholdResult> breach(FailurePeriods periods) {
+    return run.drones().stream()
+        .flatMap(drone -> drone.last().streaks().stream())
+        .collect(toMap(RedirectStreak::request, each -> each, RedirectStreak::and))
+        .values()
+        .stream()
+        .filter(each -> each.wasServed() && isOnePage(each.path()) && hasLasted(each))
+        .filter(each -> !RedirectEvaluator.isPlanned(run, each.request().name()))
+        .filter(each -> run.drones().stream().noneMatch(it -> it.isServed(each.request())))
+        .sorted(MOST_CALLS_FIRST)
+        .flatMap(each -> fault(each).map(fault -> failure(each, fault, periods)))
+        .findFirst();
+  }
+
+  /**
+   * Users who log in and out have shorter streaks all the time, and may all log out after the load.
+   */
+  private boolean hasLasted(RedirectStreak streak) {
+    double length = Math.min(streak.toMicros(), loadEnd(streak) * SECOND) - streak.fromMicros();
+    return streak.calls() >= Measurements.MIN_CASES
+        && length
+            >= Math.max(StallDetector.MIN_SECONDS * SECOND, 2 * streak.longestEarlierMicros());
+  }
+
+  private double loadEnd(RedirectStreak streak) {
+    return run.periods().end(run.plan().schedule(streak.request().workload()));
+  }
+
+  /** Returns the calls that ended at the streak's path; nothing if none of them was measured. */
+  private Stream<Fault> fault(RedirectStreak streak) {
+    Request request = streak.request();
+    Fault.Place place = run.place(request.scenario(), request.name());
+    return run.whole().redirects(run.measured()).stream()
+        .filter(it -> it.scenario().equals(place.scenario()) && it.request().equals(place.step()))
+        .flatMap(
+            all ->
+                all.destinations().stream()
+                    .filter(to -> to.path().equals(streak.path()))
+                    .map(
+                        to ->
+                            new Fault.RequestsRedirected(
+                                place, to.path(), to.count(), all.succeeded())));
+  }
+
+  private ThresholdResult failure(RedirectStreak streak, Fault fault, FailurePeriods periods) {
+    String name = streak.request().name();
+    int from = (int) Math.ceilDiv(streak.fromMicros(), SECOND);
+    Threshold threshold = Metric.redirected(name).below(1).from(Duration.ofSeconds(from));
+    return ThresholdResultData.builder(threshold, Origin.DEFAULT, State.FAILED)
+        .step(name)
+        .observed(1)
+        .period(periods.of(new Stretch(from, (int) Math.ceil(loadEnd(streak))), false))
+        .faults(List.of(fault))
+        .build();
+  }
+}

@@ -1,0 +1,45 @@
+package io.orcastrike.core.internal.verdict;
+
+import io.orcastrike.api.Metric;
+import io.orcastrike.api.Threshold;
+import io.orcastrike.result.RedirectResult.Destination;
+import io.orcastrike.result.Remark;
+import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.ThresholdResultData;
+
+/** Evaluates a threshold of the plan on the unexpected redirects of a request. */
+record RedirectEvaluator(Threshold threshold) implements ThresholdEvaluator {
+  /** Tells whether the plan has such a threshold, which replaces the default and the warning. */
+  static boolean isPlanned(Measurements run, String request) {
+    return run.plan().plan().thresholds().stream()
+        .anyMatch(each -> each.metric().equals(Metric.redirected(request)));
+  }
+
+  @Override
+  public ThresholdResult result(Measurements run, long missing, FailurePeriods periods) {
+    String request = threshold.metric().subject().orElseThrow();
+    long succeeded = run.measured().step(request).succeeded();
+    if (succeeded == 0) {
+      return ThresholdResultData.builder(threshold, Origin.PLAN, State.NO_DATA)
+          .remark(
+              RecordedNames.of(run.whole())
+                  .unknown(threshold.metric())
+                  .orElseGet(Remark.NotMeasured::new))
+          .build();
+    }
+    long redirected =
+        run.whole().redirects(run.measured()).stream()
+            .filter(each -> each.request().equals(request))
+            .flatMap(each -> each.destinations().stream())
+            .mapToLong(Destination::unexpected)
+            .sum();
+    double share = Math.min(1, (double) redirected / succeeded);
+    boolean passes = threshold.comparison().passes(share, threshold.bound());
+    return ThresholdResultData.builder(threshold, Origin.PLAN, passes ? State.PASSED : State.FAILED)
+        .step(request)
+        .observed(share)
+        .build();
+  }
+}

@@ -1,0 +1,304 @@
+package io.orcastrike.core.internal.verdict.cases;
+
+import static io.orcastrike.api.LoadProfile.iterations;
+import static io.orcastrike.api.LoadProfile.users;
+import static io.orcastrike.api.Metric.redirected;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.Iteration;
+import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Scenario;
+import io.orcastrike.api.Threshold.Kind;
+import io.orcastrike.api.Users;
+import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.ClientRequest;
+import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** A page that is served at first, and redirected later: by mistake, or by design. */
+class ExpiredSessionsTest extends Cases {
+  private static final String DIRECT = "";
+  private static final Users USERS = users(6).hold(ofSeconds(30));
+
+  /** Users who move almost in step, but over 5 s apart. */
+  private static final Users THINKERS = users(0).rampTo(6, ofSeconds(8)).hold(ofSeconds(100));
+
+  @Case
+  void failsIfSessionsExpireInTheWarmUp(int drones) throws Exception {
+    load(users(5).hold(ofSeconds(8)).warmUp(ofSeconds(4)), it -> visit(it, 2, 100));
+
+    assertThat(assertExpired(drones).loadAnswer().toString())
+        .contains("ended at /login", "log in again", "acceptStatus(302)");
+  }
+
+  @Case
+  void failsArrivalsWhoseSharedSessionExpires(int drones) throws Exception {
+    load(open(5, 30), it -> visit(it, 20, 0));
+
+    assertExpired(drones);
+  }
+
+  @Case
+  void failsUsersWithASessionPerIteration(int drones) throws Exception {
+    load(USERS.newSessionPerIteration(), it -> visit(it, 0.5, 100));
+
+    assertExpired(drones);
+  }
+
+  @Case
+  void failsUsersWhoThinkForLong(int drones) throws Exception {
+    load(users(3).hold(ofSeconds(80)), it -> visit(it, 30, 20_000));
+
+    assertExpired(drones);
+  }
+
+  @Case
+  void failsUsersWhoLoopWithinOneIteration(int drones) throws Exception {
+    load(
+        USERS,
+        it -> {
+          while (it.isActive()) {
+            visit(it, 10, 1_000);
+          }
+        });
+
+    assertExpired(drones);
+  }
+
+  @Case
+  void failsIfSessionsExpireOneByOne(int drones) throws Exception {
+    load(USERS, it -> visit(it, 5 + 3 * it.user(), 500));
+
+    assertExpired(drones);
+  }
+
+  @Case
+  void namesOneOfManyPagesThatExpired(int drones) throws Exception {
+    load(
+        USERS,
+        it -> {
+          visit(it, 10, 100);
+          get(it, "orders", now() < 10 ? DIRECT : "/login");
+        });
+
+    assertThat(assertExpired(drones).loadAnswer().warnings()).isEmpty();
+  }
+
+  @Case
+  void passesIfThePlanAllowsTheRedirects(int drones) throws Exception {
+    load(USERS, it -> visit(it, 10, 100)).threshold(redirected("account").atMost(1));
+
+    assertPasses(drones);
+  }
+
+  @Case
+  void judgesThePlansOwnLimitOnRedirects(int drones) throws Exception {
+    load(open(10, 10), it -> get(it, "account", it.number() % 4 == 0 ? "/login" : DIRECT))
+        .threshold(redirected("account").atMost(0.2));
+
+    assertThat(failed(assertFails(drones, Kind.REDIRECTED)).getFirst().observed()).hasValue(0.25);
+  }
+
+  @Case
+  void passesARedirectThatTheTestExpects(int drones) throws Exception {
+    load(
+        USERS,
+        it -> {
+          get(it, "sale", now() < 10 ? DIRECT : "/sold-out", true);
+          it.pause(ofSeconds(1));
+        });
+
+    assertPasses(drones);
+  }
+
+  @Case
+  void passesAPageThatHasMoved(int drones) throws Exception {
+    load(USERS, it -> visit(it, 0, 100));
+
+    assertPasses(drones);
+  }
+
+  @Case
+  void passesRedirectsToVariousPages(int drones) throws Exception {
+    load(
+        open(5, 30),
+        it -> {
+          get(it, "latest", now() < 10 ? DIRECT : "/orders/4711");
+          get(it, "search", now() < 10 ? DIRECT : it.number() % 2 == 0 ? "/tea" : "/cake");
+        });
+
+    assertHealthy(drones);
+  }
+
+  @Case
+  void passesRedirectsForUnderFiveSeconds(int drones) throws Exception {
+    load(USERS, it -> visit(it, 26, 100));
+
+    assertHealthy(drones);
+  }
+
+  @Case
+  void passesTwoRedirects(int drones) throws Exception {
+    load(users(1).hold(ofSeconds(40)), it -> visit(it, 15, 10_000));
+
+    assertHealthy(drones);
+  }
+
+  @Case
+  void passesWhileOneUserIsStillServed(int drones) throws Exception {
+    load(USERS, it -> visit(it, it.user() == 0 ? 99 : 10, 100));
+
+    assertHealthy(drones);
+  }
+
+  @Case
+  void passesAStartPageThatSendsUsersOnOnceTheyHaveLoggedIn(int drones) throws Exception {
+    load(USERS, it -> start(it, false));
+
+    assertHealthy(drones);
+  }
+
+  @Case
+  void passesSuchAStartPageIfTheFirstLoginFails(int drones) throws Exception {
+    load(users(6).hold(ofSeconds(60)), it -> start(it, it.number() == 0));
+
+    assertHealthy(drones);
+  }
+
+  @Case
+  void passesSuchAStartPageInALoop(int drones) throws Exception {
+    load(
+        USERS,
+        it -> {
+          while (it.isActive()) {
+            start(it, false);
+          }
+        });
+
+    assertHealthy(drones);
+  }
+
+  @Case
+  void passesUsersWhoLogInAndOut(int drones) throws Exception {
+    load(THINKERS, this::logInAndOut);
+
+    assertHealthy(drones);
+  }
+
+  @Case
+  void passesArrivalsWhoLogInAndOut(int drones) throws Exception {
+    load(open(1, 30), this::logInAndOut);
+
+    assertHealthy(drones);
+  }
+
+  @Case
+  void passesFixedIterationsThatLogInAndOut(int drones) throws Exception {
+    load(iterations(6).users(6).rampUp(ofSeconds(12)).newSessionPerIteration(), this::logInAndOut);
+
+    assertHealthy(drones);
+  }
+
+  @Case
+  void passesUsersWhoAreCutOffBeforeTheyLogInAgain(int drones) throws Exception {
+    load(
+        THINKERS.grace(Duration.ZERO),
+        it -> {
+          get(it, "account", "/login");
+          it.pause(ofSeconds(15));
+          get(it, "account", DIRECT);
+          it.pause(ofSeconds(15));
+        });
+
+    assertHealthy(drones);
+  }
+
+  @Case
+  void passesUsersWhoAreLoggedOutInEveryOtherIteration(int drones) throws Exception {
+    load(
+        THINKERS,
+        it -> {
+          int visits = it.userState("visits", AtomicInteger::new).getAndIncrement();
+          get(it, "account", visits % 2 == 0 ? DIRECT : "/login");
+          it.pause(ofSeconds(18));
+        });
+
+    assertHealthy(drones);
+  }
+
+  @Case
+  void passesUsersWhoLogOutAfterTheLoad(int drones) throws Exception {
+    load(
+        THINKERS,
+        it -> {
+          while (it.isActive()) {
+            visit(it, 999, 15_000);
+          }
+          get(it, "account", "/login");
+        });
+
+    assertHealthy(drones);
+  }
+
+  private Plan.Builder load(LoadProfile load, Scenario visit) {
+    return plan.load("customers", load).scenario("visit", visit);
+  }
+
+  private RunReport assertExpired(int drones) throws Exception {
+    RunReport report = assertFails(drones, Kind.REDIRECTED);
+    assertThat(failed(report)).hasSize(1);
+    return report;
+  }
+
+  /** Orca may warn that some calls were redirected. */
+  private void assertHealthy(int drones) throws Exception {
+    assertThat(assertVerdict(drones, Verdict.PASSED).redirects()).isNotEmpty();
+  }
+
+  /** Requests a page, whose session expires at some second of the run. */
+  private void visit(Iteration it, double expiry, long thinkMillis) throws Exception {
+    get(it, "account", now() < expiry ? DIRECT : "/login");
+    it.pause(ofMillis(thinkMillis));
+  }
+
+  private void start(Iteration it, boolean loginFails) throws Exception {
+    AtomicBoolean isLoggedIn = it.userState("session", AtomicBoolean::new);
+    get(it, "start", isLoggedIn.get() ? "/account" : DIRECT);
+    if (!isLoggedIn.get()) {
+      it.require("logged in", !loginFails);
+      isLoggedIn.set(true);
+    }
+    it.pause(ofSeconds(1));
+  }
+
+  private void logInAndOut(Iteration it) throws Exception {
+    call(it, "log in", 10);
+    get(it, "account", DIRECT);
+    it.pause(ofSeconds(20));
+    call(it, "log out", 10);
+    get(it, "account", "/login");
+    it.pause(ofSeconds(10));
+  }
+
+  private void get(Iteration it, String name, String endsAt) throws Exception {
+    get(it, name, endsAt, false);
+  }
+
+  private void get(Iteration it, String name, String endsAt, boolean isExpected) throws Exception {
+    ClientRequest request = ClientIteration.of(it).request(name);
+    request.run(
+        () -> {
+          run.sleep(endsAt.equals(DIRECT) ? 900 : 10);
+          if (!endsAt.equals(DIRECT)) {
+            request.redirected(endsAt, isExpected);
+          }
+          return null;
+        });
+  }
+}
