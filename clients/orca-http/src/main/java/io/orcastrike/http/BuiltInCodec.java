@@ -17,7 +17,7 @@ final class BuiltInCodec implements JsonCodec {
     return mapping().read(json, type);
   }
 
-  private ObjectMapping mapping() {
+  ObjectMapping mapping() {
     ObjectMapping known = mapping;
     if (known == null) {
       known = new ObjectMapping(); // threads that race make one each, which does no harm

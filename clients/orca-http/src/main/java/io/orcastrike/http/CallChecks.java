@@ -6,6 +6,7 @@ import io.orcastrike.http.internal.exchange.RedirectStep;
 import io.orcastrike.http.internal.exchange.Reply;
 import io.orcastrike.http.internal.session.HttpSettings;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -80,15 +81,19 @@ record CallChecks(
     if (!accepts(reply.status())) {
       throw new HttpStatusException(new Response(reply, codec, null), client);
     }
-    if (!requirements.isEmpty() || (reply.body() != null && reply.body().isSuspect())) {
+    if (reply.body() != null && reply.body().isSuspect()) {
       reply.decode();
     }
-    for (HttpCheck each : requirements) {
-      if (!count(each, reply, counter)) {
-        String found = found(each, reply);
-        throw new HttpRequirementException(
-            found.isEmpty() ? each.name() : each.name() + ", " + found, reply);
+    try {
+      for (HttpCheck each : requirements) {
+        if (!count(each, reply, counter)) {
+          String found = found(each, reply);
+          throw new HttpRequirementException(
+              found.isEmpty() ? each.name() : each.name() + ", " + found, reply);
+        }
       }
+    } catch (UncheckedIOException e) {
+      throw e.getCause(); // a requirement has read a body that cannot be decompressed
     }
   }
 

@@ -27,7 +27,6 @@ import io.orcastrike.http.internal.exchange.Reply;
 import io.orcastrike.http.internal.exchange.Request;
 import io.orcastrike.http.internal.exchange.Route;
 import io.orcastrike.http.internal.json.Json;
-import io.orcastrike.http.internal.json.JsonTemplate;
 import io.orcastrike.http.internal.session.HttpSettings;
 import io.orcastrike.http.internal.session.RecentToken;
 import io.orcastrike.http.internal.session.Session;
@@ -230,7 +229,7 @@ public final class HttpCall {
    *     missing
    */
   public HttpCall json(String text) {
-    JsonTemplate.requireNoPlaceholder(text);
+    session.client().templates().requireNoPlaceholder(text);
     return body(text.getBytes(UTF_8), JSON);
   }
 
@@ -246,7 +245,7 @@ public final class HttpCall {
    *     numbered, as in {@code %1$s}
    */
   public HttpCall json(String template, @Nullable Object... values) {
-    return body(JsonTemplate.fill(template, values, defaults.json()::write), JSON);
+    return body(session.client().templates().fill(template, values, defaults.json()::write), JSON);
   }
 
   /**

@@ -124,7 +124,7 @@ public interface HttpCheck {
     return new BuiltInCheck(
         "no GraphQL errors",
         "",
-        response -> response.json("/errors/0").isEmpty() && response.json("/data").isPresent(),
+        response -> !response.hasJson("/errors/0") && response.hasJson("/data"),
         response ->
             response
                 .json("/errors/0/message")

@@ -5,12 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.http.internal.encoding.HeaderField;
-import io.orcastrike.http.internal.json.Json;
+import io.orcastrike.http.internal.encoding.Readings;
+import io.orcastrike.http.internal.json.JsonDocument;
 import io.orcastrike.http.internal.json.JsonException;
 import java.io.IOException;
 import java.lang.reflect.Array;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -26,6 +28,7 @@ public abstract class JsonText {
   private static final int MAX_MASKED = 10 * MAX_SHOWN;
 
   final JsonCodec codec;
+  final Readings readings;
   private final UnaryOperator<String> mask;
 
   /** Creates a text whose objects the given codec reads. */
@@ -37,8 +40,14 @@ public abstract class JsonText {
   /** Creates a text that errors quote through the given mask for tokens. */
   @Experimental
   protected JsonText(JsonCodec codec, UnaryOperator<String> mask) {
+    this(codec, mask, new Readings());
+  }
+
+  /** Creates a text that shares its readings with other objects for the same body. */
+  JsonText(JsonCodec codec, UnaryOperator<String> mask, Readings readings) {
     this.codec = codec;
     this.mask = mask;
+    this.readings = readings;
   }
 
   /** Returns the text. */
@@ -77,6 +86,10 @@ public abstract class JsonText {
     return text().getBytes(UTF_8);
   }
 
+  private JsonDocument document() {
+    return readings.of(JsonDocument.class, () -> new JsonDocument(utf8()));
+  }
+
   /**
    * Returns the value at a JSON pointer such as {@code /items/0/price}, or empty if it is missing
    * or null. Strings are returned unquoted, anything else as JSON. In place of an index, {@code *}
@@ -88,11 +101,7 @@ public abstract class JsonText {
    * @throws InvalidJsonException if the text is not JSON up to the end of the value
    */
   public final Optional<String> json(String pointer) {
-    try {
-      return Optional.ofNullable(Json.at(utf8(), resolve(pointer)));
-    } catch (JsonException e) {
-      throw invalid(quoteOr(JsonException.reason(e), "cannot read JSON"));
-    }
+    return lookUp(json -> Optional.ofNullable(json.text(resolve(pointer))));
   }
 
   /**
@@ -114,6 +123,15 @@ public abstract class JsonText {
    *     not fit the type
    */
   public final <T> T json(String pointer, Class<T> type) {
+    T value =
+        codec instanceof BuiltInCodec builtIn
+            ? document().object(resolve(pointer), type, builtIn.mapping())
+            : null;
+    return value == null ? readFromCopy(pointer, type) : value;
+  }
+
+  /** Gives the codec the text of the value, and explains what is wrong with it. */
+  private <T> T readFromCopy(String pointer, Class<T> type) {
     String json = rawJson(pointer).orElseThrow(() -> noJsonAt(pointer));
     T value;
     try {
@@ -153,8 +171,17 @@ public abstract class JsonText {
 
   /** Returns the value at a pointer as JSON, even if it is a string. */
   final Optional<String> rawJson(String pointer) {
+    return lookUp(json -> Optional.ofNullable(json.json(resolve(pointer))));
+  }
+
+  /** Tells whether there is a value other than null at a pointer, without reading it. */
+  final boolean hasJson(String pointer) {
+    return lookUp(json -> json.has(resolve(pointer)));
+  }
+
+  private <T> T lookUp(Function<JsonDocument, T> search) {
     try {
-      return Optional.ofNullable(Json.jsonAt(utf8(), resolve(pointer)));
+      return search.apply(document());
     } catch (JsonException e) {
       throw invalid(quoteOr(JsonException.reason(e), "cannot read JSON"));
     }

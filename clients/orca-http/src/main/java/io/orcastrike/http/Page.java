@@ -12,15 +12,12 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.jsoup.helper.W3CDom;
-import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.FormElement;
 import org.jsoup.nodes.TextNode;
 import org.jsoup.select.Evaluator;
 import org.jsoup.select.QueryParser;
 import org.jsoup.select.Selector.SelectorParseException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An HTML page or an XML document that you query with CSS selectors such as {@code #login} or
@@ -35,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <p>In XML, text and attributes are returned unchanged, with all their white space. A CSS selector
  * ignores the case of names, and needs {@code *|Body} to find {@code <s:Body>}.
  *
- * <p>Used by one thread at a time.
+ * <p>Safe for use by many threads.
  */
 public final class Page {
   private static final int MAX_SHOWN = 10;
@@ -43,17 +40,14 @@ public final class Page {
   private static final Pattern QUOTED_TEXT =
       Pattern.compile("(:contains\\w*)\\(\\s*(['\"])((?:\\\\.|(?!\\2).)*+)\\2\\s*\\)");
 
+  /** Other pages of the same response share it, so every use holds its lock. */
   private final HtmlDocument html;
-  private final Document document;
-  private final boolean isXml;
 
-  /** What XPath searches. HTML is converted for the first search. */
-  private org.w3c.dom.@Nullable Document dom;
+  private final boolean isXml;
 
   Page(HtmlDocument html) {
     this.html = html;
-    this.document = html.tree();
-    this.isXml = html.xml().isPresent();
+    this.isXml = html.isXml();
   }
 
   /**
@@ -62,13 +56,15 @@ public final class Page {
    * @throws NoSuchElementException if there is no such form; lists the available forms
    */
   public Form form(String selector) {
-    Element found = first(selector);
-    if (!(found instanceof FormElement form)) {
-      throw new NoSuchElementException(
-          "%s matches <%s>%s, not a form"
-              .formatted(HeaderField.quoted(selector), found.tagName(), isXml ? " in XML" : ""));
+    synchronized (html) {
+      Element found = first(selector);
+      if (!(found instanceof FormElement form)) {
+        throw new NoSuchElementException(
+            "%s matches <%s>%s, not a form"
+                .formatted(HeaderField.quoted(selector), found.tagName(), isXml ? " in XML" : ""));
+      }
+      return Form.of(HtmlForm.of(html, form));
     }
-    return Form.of(HtmlForm.of(html, form));
   }
 
   /**
@@ -77,12 +73,16 @@ public final class Page {
    * @throws NoSuchElementException if there is none
    */
   public String text(String selector) {
-    return textOf(first(selector));
+    synchronized (html) {
+      return textOf(first(selector));
+    }
   }
 
   /** Returns the text of every matching element, without its tags. The list may be empty. */
   public List<String> texts(String selector) {
-    return document.select(parse(selector)).stream().map(this::textOf).toList();
+    synchronized (html) {
+      return html.tree().select(parse(selector)).stream().map(this::textOf).toList();
+    }
   }
 
   /**
@@ -92,21 +92,25 @@ public final class Page {
    * @throws NoSuchElementException if there is no such element, or it has no such attribute
    */
   public String attribute(String selector, String name) {
-    Element found = first(selector);
-    if (!has(found, name)) {
-      throw new NoSuchElementException(
-          "%s has no attribute %s (matched <%s>)"
-              .formatted(HeaderField.quoted(selector), name, found.tagName()));
+    synchronized (html) {
+      Element found = first(selector);
+      if (!has(found, name)) {
+        throw new NoSuchElementException(
+            "%s has no attribute %s (matched <%s>)"
+                .formatted(HeaderField.quoted(selector), name, found.tagName()));
+      }
+      return value(found, name);
     }
-    return value(found, name);
   }
 
   /** Returns an attribute of every element that has it, such as the links to choose from. */
   public List<String> attributes(String selector, String name) {
-    return document.select(parse(selector)).stream()
-        .filter(each -> has(each, name))
-        .map(each -> value(each, name))
-        .toList();
+    synchronized (html) {
+      return html.tree().select(parse(selector)).stream()
+          .filter(each -> has(each, name))
+          .map(each -> value(each, name))
+          .toList();
+    }
   }
 
   /**
@@ -124,7 +128,9 @@ public final class Page {
    */
   @Experimental
   public String xpath(String expression) {
-    return xpathAll(expression).stream().findFirst().orElseThrow(() -> noMatch(expression));
+    synchronized (html) {
+      return xpathAll(expression).stream().findFirst().orElseThrow(() -> noMatch(expression));
+    }
   }
 
   /**
@@ -136,15 +142,16 @@ public final class Page {
    */
   @Experimental
   public List<String> xpathAll(String expression) {
-    if (dom == null) {
-      dom = html.xml().orElseGet(() -> W3CDom.convert(document));
+    synchronized (html) {
+      return XPathSearch.values(html.dom(), expression);
     }
-    return XPathSearch.values(dom, expression);
   }
 
   /** Returns the text of the first matching element; empty if there is none. */
   Optional<String> find(String selector) {
-    return Optional.ofNullable(document.selectFirst(parse(selector))).map(this::textOf);
+    synchronized (html) {
+      return Optional.ofNullable(html.tree().selectFirst(parse(selector))).map(this::textOf);
+    }
   }
 
   private static Evaluator parse(String selector) {
@@ -194,7 +201,7 @@ public final class Page {
   }
 
   private Element first(String selector) {
-    Element found = document.selectFirst(parse(selector));
+    Element found = html.tree().selectFirst(parse(selector));
     if (found == null) {
       throw noMatch(selector);
     }
@@ -210,7 +217,12 @@ public final class Page {
   /** Names elements, but none of their values, which may be secret. */
   private String inXml() {
     List<String> names =
-        document.stream().skip(1).map(Element::tagName).distinct().limit(MAX_NAMES_SHOWN).toList();
+        html.tree().stream()
+            .skip(1)
+            .map(Element::tagName)
+            .distinct()
+            .limit(MAX_NAMES_SHOWN)
+            .toList();
     return names.isEmpty()
         ? "in an empty response"
         : "in XML whose first elements are " + String.join(", ", names);
@@ -218,10 +230,10 @@ public final class Page {
 
   private String onPage() {
     List<String> forms =
-        document.select("form").stream().limit(MAX_SHOWN).map(Element::cssSelector).toList();
+        html.tree().select("form").stream().limit(MAX_SHOWN).map(Element::cssSelector).toList();
     return "on page %s, which has %s"
         .formatted(
-            HeaderField.quoted(document.title()),
+            HeaderField.quoted(html.tree().title()),
             forms.isEmpty() ? "no form" : "the forms " + String.join(", ", forms));
   }
 }

@@ -7,6 +7,7 @@ import io.orcastrike.api.internal.InvalidArgumentException;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.exchange.Reply;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Locale;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,7 +41,7 @@ public final class Response extends JsonText implements ResponseDetails {
    * @param failure null if the call has not failed, or throws
    */
   Response(Reply reply, JsonCodec codec, @Nullable Exception failure) {
-    super(codec);
+    super(codec, UnaryOperator.identity(), reply.readings());
     this.reply = reply;
     this.failure = failure;
   }
@@ -106,6 +108,8 @@ public final class Response extends JsonText implements ResponseDetails {
   /**
    * Returns the decoded body. The array is not copied.
    *
+   * @throws UncheckedIOException if it cannot be decompressed, or is then longer than the client's
+   *     {@code maxBody}; so does every other method that reads the body
    * @throws IllegalStateException if the call streamed or discarded the body, or got no response
    */
   public byte[] body() {
@@ -115,7 +119,7 @@ public final class Response extends JsonText implements ResponseDetails {
   /** Returns the body as text, in the charset of {@code Content-Type}, or else in UTF-8. */
   @Override
   public String text() {
-    return new String(body(), reply.charset());
+    return readings.of(String.class, () -> new String(body(), reply.charset()));
   }
 
   /**

@@ -11,15 +11,21 @@ import io.orcastrike.testkit.FakeIteration;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPOutputStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -427,7 +433,7 @@ class HttpCallTest {
   }
 
   @Test
-  void appliesBodyLimitAfterDecompression() {
+  void appliesBodyLimitAfterDecompression() throws Exception {
     target.on("/long", exchange -> Target.answer(exchange, 200, "y".repeat(100_001)));
     target.on(
         "/bomb",
@@ -435,12 +441,61 @@ class HttpCallTest {
             Target.answer(exchange, 200, gzip("x".repeat(5_000_000)), "Content-Encoding", "gzip"));
 
     for (String path : new String[] {"/long", "/bomb"}) {
-      assertThatThrownBy(() -> user.get(path))
+      assertThatThrownBy(() -> user.request().require(HttpCheck.bodyContains("x")).get(path))
           .isInstanceOf(IOException.class)
           .hasMessage(
               "response body exceeds 100,000 bytes: use streaming(...), discardBody() or maxBody(...) (GET %s)"
                   .formatted(path));
     }
+    assertThatThrownBy(user.get("/bomb")::text).hasMessageContaining("exceeds 100,000 bytes");
+  }
+
+  @Test
+  void failsForADamagedCompressedBodyOnlyIfItIsRead() throws Exception {
+    byte[] whole = gzip("<p>{}".repeat(1_000));
+    byte[] garbled = whole.clone();
+    garbled[whole.length - 6] ^= 1; // in the checksum
+
+    for (byte[] body : List.of(garbled, Arrays.copyOf(whole, whole.length - 12))) {
+      String path = "/" + body.length;
+      target.on(path, exchange -> Target.answer(exchange, 200, body, "Content-Encoding", "gzip"));
+      Response unread = user.request().require(HttpCheck.status(200)).get(path);
+
+      List<ThrowingCallable> reads =
+          List.of(
+              unread::text,
+              unread::page,
+              () -> unread.json("/a"),
+              () -> unread.json(Map.class),
+              () -> user.request().check(HttpCheck.pageLacks(".error")).get(path),
+              () -> user.step("required").require(HttpCheck.bodyContains("p")).get(path));
+      assertThat(reads)
+          .allSatisfy(read -> assertThatThrownBy(read).hasMessageContaining("cannot decode gzip"));
+    }
+    assertThat(it.failedSteps()).containsExactly("required", "required");
+  }
+
+  @Test
+  void failsForAnUnreadCompressedBodyThatIsCutOffWithItsConnection() throws Exception {
+    byte[] whole = gzip("x".repeat(1_000));
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        Http plain =
+            Http.to("http://127.0.0.1:" + server.getLocalPort()).sharedConnections(1).open()) {
+      FutureTask<Response> call = new FutureTask<>(() -> plain.unmeasured().get("/"));
+      FutureTask<Response> step = new FutureTask<>(() -> plain.user(it).get("/"));
+      for (FutureTask<Response> each : List.of(call, step)) {
+        Thread.startVirtualThread(each);
+        try (Socket client = server.accept()) {
+          OutputStream out = client.getOutputStream();
+          out.write("HTTP/1.1 200 OK\r\nContent-Encoding: gzip\r\n\r\n".getBytes(UTF_8));
+          out.write(whole, 0, whole.length - 12);
+          client.shutdownOutput();
+
+          assertThatThrownBy(each::get).hasMessageContaining("cannot decode gzip");
+        }
+      }
+    }
+    assertThat(it.failedSteps()).containsExactly("GET /");
   }
 
   @Test

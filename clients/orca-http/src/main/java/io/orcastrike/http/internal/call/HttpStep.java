@@ -76,7 +76,6 @@ public final class HttpStep {
       if (received == null) {
         throw new InterruptedException("the call was cancelled");
       }
-      received.decode(); // outside the step's timing
       return new Outcome(received, null);
     } catch (IOException | InterruptedException | RuntimeException e) {
       throw e;

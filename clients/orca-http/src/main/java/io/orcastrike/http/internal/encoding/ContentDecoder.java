@@ -19,6 +19,7 @@ import org.brotli.dec.BrotliInputStream;
  */
 public final class ContentDecoder {
   private static final int MAX_SKIPPED = 64 * 1024;
+  private static final int INPUT_BYTES = 4 * 1024;
   private static final int MAX_ENCODINGS = 5;
   private static final int ZLIB_METHOD = 8;
   private static final Pattern SUPPORTED =
@@ -70,7 +71,7 @@ public final class ContentDecoder {
     try {
       InputStream decoder =
           switch (encoding) {
-            case "gzip", "x-gzip" -> new GZIPInputStream(peeked);
+            case "gzip", "x-gzip" -> new GZIPInputStream(peeked, INPUT_BYTES);
             case "deflate" -> inflated(peeked, first);
             case "br" -> new BrotliInputStream(peeked);
             default ->
@@ -87,7 +88,7 @@ public final class ContentDecoder {
   /** Inflates standard zlib data, or the raw deflate data that some servers send. */
   private static InputStream inflated(InputStream body, int first) {
     Inflater inflater = new Inflater((first & 0xf) != ZLIB_METHOD);
-    return new InflaterInputStream(body, inflater) {
+    return new InflaterInputStream(body, inflater, INPUT_BYTES) {
       @Override
       public void close() throws IOException {
         inflater.end();

@@ -8,17 +8,18 @@ import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A response body as received. It is decompressed on first access, which can be outside the step's
- * time.
+ * A response body as received. It is decompressed only if it is read, which can be outside the
+ * step's time.
  *
- * <p>Used by one thread until it is decompressed, then by many.
+ * <p>Safe for use by many threads. Threads that race may each decompress it.
  */
 public final class KeptBody {
   private final byte[] received;
   private final @Nullable String encoding;
   private final long maxBytes;
   private final String call;
-  private byte @Nullable [] decoded;
+  private final Readings readings = new Readings();
+  private volatile byte @Nullable [] decoded;
 
   /**
    * Wraps the received bytes.
@@ -40,10 +41,19 @@ public final class KeptBody {
    * @throws IOException if it is not compressed as its head says, or too long
    */
   public byte[] bytes() throws IOException {
-    if (decoded == null) {
-      decoded = encoding == null ? received : decoded(encoding);
+    if (encoding == null) {
+      return received;
     }
-    return decoded;
+    byte[] known = decoded;
+    if (known == null) {
+      known = decoded(encoding);
+      decoded = known;
+    }
+    return known;
+  }
+
+  public Readings readings() {
+    return readings;
   }
 
   /** Tells whether the encoding or the first byte makes it doubtful that it can be decoded. */

@@ -40,7 +40,11 @@ public final class DecodedBody {
     try {
       // Incompressible data grows slightly when compressed.
       long max = encoding == null ? maxBytes : maxBytes + maxBytes / 1_000 + 100;
-      return new KeptBody(reply.readAll(max), encoding, maxBytes, call);
+      KeptBody body = new KeptBody(reply.readAll(max), encoding, maxBytes, call);
+      if (reply.endsWithConnection()) {
+        body.bytes(); // only its compression can show that such a body was cut off
+      }
+      return body;
     } catch (ResponseTooLargeException e) {
       throw KeptBody.tooLarge(maxBytes, call);
     }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.http.internal.encoding.KeptBody;
 import io.orcastrike.http.internal.encoding.PageSummary;
+import io.orcastrike.http.internal.encoding.Readings;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.html.HtmlDocument;
 import io.orcastrike.http.internal.wire.ResponseHead;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What was received for a request, and how messages quote it.
  *
- * <p>Safe for use by many threads, once its body has been decoded.
+ * <p>Safe for use by many threads.
  *
  * @param head null if no response arrived; the status is then 0
  * @param body null if it was not kept
@@ -115,8 +116,17 @@ public record Reply(
     }
   }
 
-  /** Parses the body. */
+  /** Returns what has been made of the body. */
+  public Readings readings() {
+    return body == null ? new Readings() : body.readings();
+  }
+
+  /** Returns the body, parsed. */
   public HtmlDocument document() {
+    return readings().of(HtmlDocument.class, this::parse);
+  }
+
+  private HtmlDocument parse() {
     String type = header("Content-Type").orElse("");
     return HtmlDocument.parse(bytes(), type, headers("Referrer-Policy"), hop().address());
   }

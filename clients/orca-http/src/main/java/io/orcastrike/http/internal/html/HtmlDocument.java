@@ -15,25 +15,67 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jsoup.Jsoup;
+import org.jsoup.helper.W3CDom;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.jsoup.parser.Parser;
 import org.jsoup.parser.Tag;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A parsed page.
+ * A parsed page: a tree for CSS selectors, and a DOM for XPath. The parser gives one of them, and
+ * the other is copied from it on first use.
  *
- * <p>Used by one thread at a time.
- *
- * @param xml the original of the tree, if the page is XML
+ * <p>Used by one thread at a time, since even reading changes the trees.
  */
-public record HtmlDocument(Document tree, PageContext context, Optional<org.w3c.dom.Document> xml) {
+public final class HtmlDocument {
   private static final String BYTE_ORDER_MARK = "\uFEFF";
   private static final Pattern XHTML = Pattern.compile("(?i)application/xhtml\\+xml\\s*(;|$)");
   private static final Pattern XML = Pattern.compile("(?i)[^;]*[/+]xml\\s*(;|$)");
   private static final Pattern XML_DECLARATION =
       Pattern.compile("<\\?xml\\s[^>]*encoding\\s*=\\s*[\"']([^\"']+)");
   private static final int MAX_DECLARATION = 200;
+
+  private final PageContext context;
+  private final boolean isXml;
+  private @Nullable Document tree;
+  private org.w3c.dom.@Nullable Document dom;
+
+  private HtmlDocument(Document html, PageContext context) {
+    this.context = context;
+    this.isXml = false;
+    this.tree = html;
+  }
+
+  private HtmlDocument(org.w3c.dom.Document xml, PageContext context) {
+    this.context = context;
+    this.isXml = true;
+    this.dom = xml;
+  }
+
+  public PageContext context() {
+    return context;
+  }
+
+  public boolean isXml() {
+    return isXml;
+  }
+
+  /** Returns what CSS selectors search. */
+  public Document tree() {
+    if (tree == null) {
+      tree = Xml.toJsoup(dom());
+    }
+    return tree;
+  }
+
+  /** Returns what XPath searches. */
+  public org.w3c.dom.Document dom() {
+    if (dom == null) {
+      dom = W3CDom.convert(tree());
+    }
+    return dom;
+  }
 
   /**
    * Parses a page in the charset of its byte order mark, its header, or its meta element or XML
@@ -51,12 +93,14 @@ public record HtmlDocument(Document tree, PageContext context, Optional<org.w3c.
     if (isXml && !isXhtml) {
       org.w3c.dom.Document xml = Xml.parse(body, first);
       PageContext context = new PageContext(address, "", UTF_8, ReferrerPolicy.lastOf(List.of()));
-      return new HtmlDocument(Xml.toJsoup(xml), context, Optional.of(xml));
+      return new HtmlDocument(xml, context);
     }
-    Document tree = parse(body, first, isXhtml, address);
+    String html = new String(body, first);
+    Document tree = parse(html, isXhtml, address);
     Charset charset = declared.isPresent() || isXhtml ? first : ofMeta(tree).orElse(first);
-    if (!charset.equals(first)) {
-      tree = parse(body, charset, isXhtml, address);
+    String meant = charset.equals(first) ? html : new String(body, charset);
+    if (!meant.equals(html)) {
+      tree = parse(meant, isXhtml, address);
     }
     List<String> named = new ArrayList<>(List.of(String.join(",", policies).split(",", -1)));
     named.addAll(tree.select("meta[name=referrer]").eachAttr("content"));
@@ -67,17 +111,14 @@ public record HtmlDocument(Document tree, PageContext context, Optional<org.w3c.
             address,
             base == null ? "" : base.attr("href"),
             WebCharsets.forOutput(charset),
-            ReferrerPolicy.lastOf(named)),
-        Optional.empty());
+            ReferrerPolicy.lastOf(named)));
   }
 
-  private static Document parse(
-      byte[] body, Charset charset, boolean isXhtml, RequestAddress address) {
+  private static Document parse(String html, boolean isXhtml, RequestAddress address) {
     Parser parser = Parser.htmlParser();
     if (isXhtml) {
       parser.tagSet().onNewTag(tag -> tag.set(Tag.SelfClose)); // as in <script src="a.js"/>
     }
-    String html = new String(body, charset);
     return Jsoup.parse(
         html.startsWith(BYTE_ORDER_MARK) ? html.substring(1) : html,
         address.uri().toString(),
@@ -119,7 +160,7 @@ public record HtmlDocument(Document tree, PageContext context, Optional<org.w3c.
 
   /** Returns the matching elements, except those in a template, which are not part of the page. */
   public List<Element> select(String selector) {
-    return tree.select(selector).stream()
+    return tree().select(selector).stream()
         .filter(each -> each.parents().stream().noneMatch(parent -> parent.nameIs("template")))
         .toList();
   }

@@ -35,6 +35,9 @@ public final class WebCharsets {
 
   /** Returns the charset of a label such as {@code latin1}; empty if it is unknown. */
   static Optional<Charset> of(String label) {
+    if (label.isBlank()) {
+      return Optional.empty(); // Charset.forName would search all providers, and throw
+    }
     try {
       String name = Charset.forName(label.strip()).name();
       return Optional.of(Charset.forName(SUPERSETS.getOrDefault(name, name)));

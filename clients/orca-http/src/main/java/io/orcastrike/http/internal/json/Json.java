@@ -1,15 +1,15 @@
 package io.orcastrike.http.internal.json;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadFeature;
 import io.orcastrike.api.Row;
 import io.orcastrike.api.Secret;
 import io.orcastrike.api.client.ResponseDetails;
-import io.orcastrike.api.internal.InvalidArgumentException;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and writes JSON as a token stream, without loading a mapper. */
 public final class Json {
-  static final JsonFactory FACTORY = new JsonFactory();
+  static final JsonFactory FACTORY =
+      JsonFactory.builder().enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER).build();
 
   private Json() {}
 
@@ -34,22 +35,6 @@ public final class Json {
   public interface Mapper {
     /** Returns an object as JSON. */
     String write(Object value) throws IOException;
-  }
-
-  /**
-   * Returns the value at a pointer (RFC 6901), or null if it is missing or null. Strings are
-   * returned unquoted, anything else as JSON. In an array, {@code *} stands for every element.
-   *
-   * @throws IllegalArgumentException if the pointer is invalid
-   * @throws JsonException if the body is malformed before or within the value
-   */
-  public static @Nullable String at(byte[] body, String pointer) {
-    return find(body, pointer, /* unquotes= */ true);
-  }
-
-  /** Like {@link #at}, but returns strings as JSON, too, and {@code *} skips no element. */
-  public static @Nullable String jsonAt(byte[] body, String pointer) {
-    return find(body, pointer, /* unquotes= */ false);
   }
 
   /**
@@ -62,30 +47,12 @@ public final class Json {
   }
 
   /** Tells whether a text is exactly one JSON value. */
-  private static boolean isValid(byte[] text) {
+  static boolean isValid(byte[] text) {
     try {
-      jsonAt(text, "");
+      new JsonDocument(text).json("");
       return true;
     } catch (JsonException e) {
       return false;
-    }
-  }
-
-  private static @Nullable String find(byte[] body, String pointer, boolean unquotes) {
-    JsonPointer place = pointer(pointer);
-    try (JsonParser in = FACTORY.createParser(body)) {
-      if (in.nextToken() == null) {
-        throw new JsonException("", "invalid JSON body: it is empty");
-      }
-      String found = new JsonSearch(in, unquotes).find(place);
-      if (place.matches() && in.nextToken() != null) {
-        throw new JsonException("", "invalid JSON body: it has more than one value");
-      }
-      return found;
-    } catch (JsonProcessingException e) {
-      throw JsonException.malformed(e);
-    } catch (IOException e) { // bytes that are in no Unicode encoding
-      throw new JsonException("", "invalid JSON body: " + e.getMessage());
     }
   }
 
@@ -122,24 +89,15 @@ public final class Json {
     };
   }
 
-  private static JsonPointer pointer(String text) {
-    if (!text.isEmpty() && !text.startsWith("/")) {
-      throw new InvalidArgumentException(
-          "JSON pointer must be empty or start with /, was "
-              + HeaderField.quoted(text)
-              + (text.startsWith("$")
-                  ? "; JSONPath is not supported: write $.items[*].id as /items/*/id"
-                  : ""));
-    }
-    return JsonPointer.compile(text);
-  }
-
   /**
    * Returns a value as JSON in UTF-8.
    *
    * @throws IllegalArgumentException if a part of it cannot be written, naming its place
    */
   public static byte[] of(@Nullable Object value, Mapper mapper) {
+    if (value != null && !isOfJdk(value) && !(value instanceof Secret || value instanceof Row)) {
+      return mapped(value, "", mapper).getBytes(UTF_8);
+    }
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
     try (JsonGenerator to = FACTORY.createGenerator(bytes)) {
       write(to, value, "", mapper);

@@ -24,7 +24,7 @@ final class JsonSearch {
   private int emptyArrays;
 
   /**
-   * Starts at the parser's current token.
+   * Starts at the parser's current token, where {@link #seek} has left it.
    *
    * @param unquotes whether a single string is returned as its text, and not as JSON; if not, a
    *     wildcard needs a value in every element
@@ -34,8 +34,41 @@ final class JsonSearch {
     this.unquotes = unquotes;
   }
 
+  /**
+   * Moves a parser from the start of a value to the value at a pointer, or to the array at its
+   * first wildcard.
+   *
+   * @return the rest of the pointer, which is empty or begins with the wildcard; null if the value
+   *     is missing
+   */
+  static @Nullable JsonPointer seek(JsonParser in, JsonPointer place) throws IOException {
+    JsonPointer rest = place;
+    for (; !rest.matches(); rest = rest.tail()) {
+      boolean isArray = in.hasToken(JsonToken.START_ARRAY);
+      if (isArray && rest.matchesProperty("*")) {
+        break;
+      }
+      if (!in.currentToken().isStructStart() || !seekChild(in, rest, isArray)) {
+        return null;
+      }
+    }
+    return rest;
+  }
+
+  private static boolean seekChild(JsonParser in, JsonPointer place, boolean isArray)
+      throws IOException {
+    for (int index = 0; !in.nextValue().isStructEnd(); index++) {
+      if (isArray ? place.matchesElement(index) : place.matchesProperty(in.currentName())) {
+        return true;
+      }
+      in.skipChildren();
+    }
+    return false;
+  }
+
   /** Returns the value, an array of the values that a wildcard matches, or null. */
   @Nullable String find(JsonPointer place) throws IOException {
+    hasWildcard = !place.matches();
     visit(place);
     if (found.isEmpty() && emptyArrays == 0) {
       return null;
@@ -43,38 +76,34 @@ final class JsonSearch {
     return hasWildcard ? "[" + String.join(",", found) + "]" : found.getFirst();
   }
 
-  /** Tells whether the search is over. */
-  private boolean visit(JsonPointer rest) throws IOException {
+  private void visit(JsonPointer rest) throws IOException {
     JsonToken token = in.currentToken();
-    if (rest.matches()) {
-      if (token != JsonToken.VALUE_NULL) {
-        found.add(text(token));
-      }
-      return !hasWildcard;
+    if (!rest.matches() && token.isStructStart()) {
+      visitChildren(rest, token == JsonToken.START_ARRAY);
+    } else if (rest.matches() && token != JsonToken.VALUE_NULL) {
+      found.add(text(token));
     }
-    return token.isStructStart() && visitChildren(rest, token == JsonToken.START_ARRAY);
   }
 
-  private boolean visitChildren(JsonPointer rest, boolean isArray) throws IOException {
+  private void visitChildren(JsonPointer rest, boolean isArray) throws IOException {
     boolean takesAll = isArray && rest.matchesProperty("*");
-    hasWildcard |= takesAll;
     int index = 0;
     for (; !in.nextValue().isStructEnd(); index++) {
       boolean matches =
           isArray ? takesAll || rest.matchesElement(index) : rest.matchesProperty(in.currentName());
-      int before = found.size() + emptyArrays;
       if (!matches) {
         in.skipChildren();
-      } else if (visit(rest.tail())) {
-        return true;
-      } else if (takesAll && !unquotes && found.size() + emptyArrays == before) {
+        continue;
+      }
+      int before = found.size() + emptyArrays;
+      visit(rest.tail());
+      if (takesAll && !unquotes && found.size() + emptyArrays == before) {
         // JsonPointer.append of Jackson 2.15 would append the whole pointer, not its tail.
         String missing = in.getParsingContext().pathAsPointer().toString() + rest.tail();
         throw new JsonException("", "no JSON value at " + HeaderField.quoted(missing));
       }
     }
     emptyArrays += takesAll && index == 0 ? 1 : 0;
-    return false;
   }
 
   private String text(JsonToken token) throws IOException {

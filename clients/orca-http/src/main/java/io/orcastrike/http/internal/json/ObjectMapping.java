@@ -1,6 +1,7 @@
 package io.orcastrike.http.internal.json;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -97,13 +98,22 @@ public final class ObjectMapping {
    */
   public <T> @Nullable T read(String json, Class<T> type) {
     try {
-      boolean isPrimitive = (type.isArray() ? type.componentType() : type).isPrimitive();
-      return isPrimitive
+      return hasPrimitives(type)
           ? ofPrimitives.forType(type).readValue(json)
           : mapper.readValue(json, type);
     } catch (JsonProcessingException e) {
       throw failed(e);
     }
+  }
+
+  /** Reads the value at a parser's current token. */
+  <T> @Nullable T read(JsonParser in, Class<T> type) throws IOException {
+    in.setCodec(mapper); // a test's own deserializer may ask for it
+    return hasPrimitives(type) ? ofPrimitives.readValue(in, type) : mapper.readValue(in, type);
+  }
+
+  private static boolean hasPrimitives(Class<?> type) {
+    return (type.isArray() ? type.componentType() : type).isPrimitive();
   }
 
   private static JsonException failed(JsonProcessingException e) {

@@ -9,6 +9,7 @@ import io.orcastrike.http.internal.exchange.BodyFiles;
 import io.orcastrike.http.internal.exchange.Reply;
 import io.orcastrike.http.internal.exchange.Route;
 import io.orcastrike.http.internal.exchange.TokenMask;
+import io.orcastrike.http.internal.json.JsonTemplates;
 import io.orcastrike.http.internal.session.HttpSettings.Owner;
 import io.orcastrike.http.internal.tls.TlsOptions;
 import io.orcastrike.http.internal.token.ClientTokens;
@@ -38,6 +39,7 @@ public final class Client implements AutoCloseable {
   private final TokenMask mask;
   private final OpenStreams streams = new OpenStreams();
   private final BodyFiles files = new BodyFiles();
+  private final JsonTemplates templates = new JsonTemplates();
   private final BoundedCache<Route.Key, Route> routes = new BoundedCache<>(this::newRoute);
   private final Map<String, String> destinations = new ConcurrentHashMap<>();
 
@@ -176,6 +178,10 @@ public final class Client implements AutoCloseable {
 
   public OpenStreams streams() {
     return streams;
+  }
+
+  public JsonTemplates templates() {
+    return templates;
   }
 
   public BodyFiles files() {

@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class WireResponse implements AutoCloseable {
   private static final int FIRST_BYTES = 512;
+  private static final int MAX_DISCARDED = 64 * 1024;
   private static final int TRUSTED_LENGTH = 1 << 20;
   private static final long MAX_ARRAY = Integer.MAX_VALUE - 16;
 
@@ -82,6 +83,11 @@ public final class WireResponse implements AutoCloseable {
       }
     }
     return size == all.length ? all : Arrays.copyOf(all, size);
+  }
+
+  /** Tells whether only the close of the connection marks the end of the body. */
+  public boolean endsWithConnection() {
+    return body instanceof ResponseBody.OpenBody;
   }
 
   /** Returns how many bytes of the body have been read. */
@@ -174,7 +180,11 @@ public final class WireResponse implements AutoCloseable {
       byte[] some = new byte[Math.clamp(left(), FIRST_BYTES, 16 * FIRST_BYTES)];
       long sum = 0;
       while (!isEnded()) {
-        sum += Math.max(read(some, 0, some.length), 0);
+        int count = read(some, 0, some.length);
+        sum += Math.max(count, 0);
+        if (count == some.length && count < MAX_DISCARDED && !isEnded()) {
+          some = new byte[Math.min(8 * count, MAX_DISCARDED)]; // a slow download stays small
+        }
       }
       return sum;
     }

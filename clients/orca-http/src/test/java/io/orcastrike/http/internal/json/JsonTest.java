@@ -31,10 +31,10 @@ class JsonTest {
     assertThat(at("/items/1/id")).isEqualTo("8");
     assertThat(at("/items/1")).isEqualTo("{\"id\":8,\"tags\":[\"x\",\"y\"]}");
     assertThat(at("/a~1b/~0")).isEqualTo("odd");
-    assertThat(Json.at("[1, 2]".getBytes(UTF_8), "")).isEqualTo("[1,2]");
-    assertThat(Json.at("7".getBytes(UTF_8), "")).isEqualTo("7");
+    assertThat(new JsonDocument("[1, 2]".getBytes(UTF_8)).text("")).isEqualTo("[1,2]");
+    assertThat(new JsonDocument("7".getBytes(UTF_8)).text("")).isEqualTo("7");
     String exact = "{\"price\":1.10,\"ids\":[12345678901234567.89,1e400,-0]}";
-    assertThat(Json.at(exact.getBytes(UTF_8), "")).isEqualTo(exact);
+    assertThat(new JsonDocument(exact.getBytes(UTF_8)).text("")).isEqualTo(exact);
   }
 
   @Test
@@ -42,7 +42,7 @@ class JsonTest {
     assertThat(at("/items/*/id")).isEqualTo("[7,8]");
     assertThat(at("/items/*/tags/*")).isEqualTo("[\"x\",\"y\"]");
     assertThat(at("/items/*/name")).isNull();
-    assertThat(Json.at("{\"*\": 1, \"a\": 2}".getBytes(UTF_8), "/*")).isEqualTo("1");
+    assertThat(new JsonDocument("{\"*\": 1, \"a\": 2}".getBytes(UTF_8)).text("/*")).isEqualTo("1");
   }
 
   @Test
@@ -54,13 +54,13 @@ class JsonTest {
 
   @Test
   void reportsLocationOfSyntaxError() {
-    assertThatThrownBy(() -> Json.at("<html>".getBytes(UTF_8), "/a"))
+    assertThatThrownBy(() -> new JsonDocument("<html>".getBytes(UTF_8)).text("/a"))
         .isInstanceOf(JsonException.class)
         .hasMessageStartingWith("invalid JSON body: Unexpected character ('<'")
         .hasMessageEndingWith("at line 1, column 1");
-    assertThatThrownBy(() -> Json.at("{\"a\": [1".getBytes(UTF_8), "/a"))
+    assertThatThrownBy(() -> new JsonDocument("{\"a\": [1".getBytes(UTF_8)).text("/a"))
         .isInstanceOf(JsonException.class);
-    assertThatThrownBy(() -> Json.at(new byte[0], "/a"))
+    assertThatThrownBy(() -> new JsonDocument(new byte[0]).text("/a"))
         .hasMessage("invalid JSON body: it is empty");
   }
 
@@ -93,6 +93,6 @@ class JsonTest {
   }
 
   private static String at(String pointer) {
-    return Json.at(BODY.getBytes(UTF_8), pointer);
+    return new JsonDocument(BODY.getBytes(UTF_8)).text(pointer);
   }
 }
