@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -33,13 +34,16 @@ public final class SecretNames {
   private static final Pattern DESCRIPTIONS =
       compile(
           "^(?:max|min|num|total)~|(?:page|next|continuation|sync|~per)_token$|idempotency"
-              + "|(?:~|(?<=password))(?:type|hint|length|size|count|limit|policy|strength|required|enabled|expir\\w+"
-              + "|url|uri|(?:user|file)?name|file|path|folder|rate|ratio|share|percent|weight|users|rounds"
-              + "|iterations|timeout|ttl|seconds|algorithm|encoder)]?$");
+              + "|(?:~|(?<=password))(?:type|hint|length|size|count|limit|policy|strength|required"
+              + "|enabled|expir\\w+|url|uri|(?:user|file)?name|file|path|folder|rate|ratio|share"
+              + "|percent|weight|users|rounds|iterations|timeout|ttl|seconds|algorithm|encoder)]?$");
 
   /** A value that is a switch or a file, as in {@code useToken=true}. */
   private static final Pattern SETTING =
       Pattern.compile("|true|false|[\\w./-]+\\.(?:csv|json|pem|p12|jks)");
+
+  private static final Pattern ARGUMENT =
+      Pattern.compile("(?s)(?:--param=|-Dorca\\.param\\.)?+([^=]+)=(.*)");
 
   /** The answers for the first names, since the same headers and fields come with every call. */
   private static final Map<String, Boolean> ANSWERS = new ConcurrentHashMap<>();
@@ -109,12 +113,9 @@ public final class SecretNames {
 
   /** Returns a word of a command for output, which may set a parameter as {@code name=value}. */
   public static String maskedArgument(String word) {
-    int at = word.indexOf('=', word.startsWith("--param=") ? "--param=".length() : 0);
-    return at > 0
-            && isSecret(
-                word.substring(0, at).replaceFirst("^--param=|^-Dorca\\.param\\.", ""),
-                word.substring(at + 1))
-        ? word.substring(0, at + 1) + Tokens.MASK
+    Matcher parts = ARGUMENT.matcher(word);
+    return parts.matches() && isSecret(parts.group(1), parts.group(2))
+        ? word.substring(0, parts.start(2)) + Tokens.MASK
         : Addresses.maskPasswords(word);
   }
 

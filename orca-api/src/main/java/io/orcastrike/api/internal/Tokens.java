@@ -143,6 +143,9 @@ public final class Tokens {
    */
   public static String maskNamed(
       String text, UnaryOperator<String> secrets, List<String> known, Collection<String> named) {
+    if (named.isEmpty()) {
+      return maskExact(text, secrets, known);
+    }
     Stream<String> exact =
         Stream.concat(known.stream(), named.stream().filter(each -> !isWord(each)));
     return named.stream()

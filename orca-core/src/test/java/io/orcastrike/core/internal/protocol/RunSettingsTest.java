@@ -20,7 +20,8 @@ class RunSettingsTest {
         "run \"db=x://SECRET@db\" --by a@b",
         "run \"a b\" \"db=x://db?password=SECRET\" --note \"c d\"",
         "run -Ddb=\"x://db?password=SECRET\" --seed 1",
-        "run -Ddb='x://SECRET@db'"
+        "run -Ddb='x://SECRET@db'",
+        "run --param 'password=SECRET' --param rate=5"
       })
   void masksAQuotedPasswordAndKeepsTheRest(String command) {
     assertThat(masked(command.replace("SECRET", "ann:it's open")))

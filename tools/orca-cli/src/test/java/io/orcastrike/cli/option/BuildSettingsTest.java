@@ -138,6 +138,12 @@ class BuildSettingsTest {
   }
 
   @Test
+  void masksAParameterThatIsASecret() {
+    assertThat(arguments("orca.param.pin=it's 7", "orca.param.maxToken=9"))
+        .contains("--launch-run=run -Dorca.param.maxToken=9 '-Dorca.param.pin=***'");
+  }
+
+  @Test
   void leavesOutWhatAnAnswerAppends() {
     assertThat(arguments("orca.scale=2", "orca.seed=7", "orca.on=redis://redis:6379"))
         .contains("--launch-run=run -Dorca.on=redis://redis:6379");
