@@ -433,6 +433,15 @@ public sealed interface Fault {
   record CauseUnknown(String reason) implements Fault {}
 
   /**
+   * A probe's host has several IP addresses, which may be several instances of the target. The
+   * probe watched only one, so the costs that it reads are unknown.
+   *
+   * @param probe its name
+   */
+  @Experimental
+  record SeveralAddresses(String probe) implements Fault {}
+
+  /**
    * A drone, a probe or the test reported a problem. The message alone never changes the verdict.
    *
    * @param text as it was reported

@@ -3,6 +3,7 @@ package io.orcastrike.spi;
 import io.orcastrike.api.Cost;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.result.CostResult;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.TargetMetric;
 import java.time.Instant;
 import java.util.List;
@@ -123,7 +124,7 @@ public interface Probe {
     /**
      * Returns a new recorder for one of several replicas that the probe watches. It has limits of
      * its own, so the probe must limit the number of replicas. Equal warnings of replicas become
-     * one that names them all. If a replica records nothing, the run's costs are unknown, and
+     * one that names them all. If a replica records nothing, the probe's costs are unknown, and
      * thresholds on the series of the others cannot pass. It counts as {@linkplain #present
      * present} from now on.
      *
@@ -140,13 +141,21 @@ public interface Probe {
     default void present(boolean isPresent) {}
 
     /**
-     * Notes that a part of the target was not watched for the whole run, so that the run's costs
-     * are unknown.
+     * Notes that a part of the target was not watched for the whole run, so that the costs that
+     * probes of this class read are unknown.
      *
      * @param reason becomes a warning
      */
     default void missed(String reason) {
       warn(reason);
+    }
+
+    /**
+     * Notes that the probe watches only one of several IP addresses of its host. Like {@link
+     * #missed}, it makes costs unknown, and the result gets a {@link Fault.SeveralAddresses}.
+     */
+    default void severalAddresses() {
+      missed("the host has several IP addresses");
     }
   }
 }

@@ -4,6 +4,7 @@ import io.orcastrike.api.Cost;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.probes.internal.jfr.JmxTarget;
 import io.orcastrike.probes.internal.jfr.Session;
+import io.orcastrike.probes.internal.replica.Instances;
 import io.orcastrike.probes.internal.replica.Replicas;
 import io.orcastrike.spi.Probe;
 import java.io.IOException;
@@ -18,7 +19,9 @@ import java.util.Optional;
  * Nothing is installed in the target.
  *
  * <p>An address is one JVM. With the prefix {@code dns+}, as in {@code dns+shop-pods:9010}, each IP
- * address of the host is watched as a replica, up to 16 in a run.
+ * address of the host is watched as a replica, up to 16 in a run. The prefix {@code one+} says that
+ * all addresses lead to one JVM. Without a prefix, the costs of a host with several IPv4 or several
+ * IPv6 addresses are unknown.
  *
  * <p>Of the target's answers, it deserializes only the JDK's classes that JMX needs. That filter
  * applies to the probe's connections alone.
@@ -134,11 +137,12 @@ public final class JvmProbe implements Probe {
 
   @Override
   public AutoCloseable start(Recorder recorder) throws IOException, InterruptedException {
-    Replicas.Watcher watcher =
+    Instances.Watcher byName = () -> Session.start(target, samples, packages, recorder);
+    Replicas.Watcher byAddress =
         (replica, own) -> Session.start(target.at(replica), samples, packages, own);
-    Optional<String> host = target.replicatedHost();
+    Optional<String> host = target.host();
     return host.isPresent()
-        ? Replicas.watch(host.get(), recorder, watcher)
-        : Session.start(target, samples, packages, recorder);
+        ? target.instances().watch(host.get(), recorder, byName, byAddress)
+        : byName.start();
   }
 }

@@ -7,14 +7,12 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.probes.internal.prometheus.MetricsEndpoint;
 import io.orcastrike.probes.internal.prometheus.Scraper;
 import io.orcastrike.probes.internal.prometheus.SeriesSelector;
-import io.orcastrike.probes.internal.replica.Replicas;
 import io.orcastrike.spi.Probe;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
@@ -32,7 +30,8 @@ import javax.net.ssl.SSLContext;
  *
  * <p>A URL is one page. With the prefix {@code dns+}, as in {@code
  * dns+http://shop-pods:8081/metrics}, each IP address of the host is scraped as a replica, without
- * a proxy, up to 16 in a run.
+ * a proxy, up to 16 in a run. The prefix {@code one+} says that all addresses lead to one instance.
+ * Without a prefix, the costs of a host with several IPv4 or several IPv6 addresses are unknown.
  *
  * <p>Immutable: each setting returns a copy.
  */
@@ -125,10 +124,13 @@ public final class PrometheusProbe implements Probe {
 
   @Override
   public AutoCloseable start(Recorder recorder) throws IOException, InterruptedException {
-    Optional<String> host = endpoint.replicatedHost();
-    return host.isPresent()
-        ? Replicas.watch(host.get(), recorder, (replica, own) -> scrape(endpoint.at(replica), own))
-        : scrape(endpoint, recorder);
+    return endpoint
+        .instances()
+        .watch(
+            endpoint.host(),
+            recorder,
+            () -> scrape(endpoint, recorder),
+            (replica, own) -> scrape(endpoint.at(replica), own));
   }
 
   private Scraper scrape(MetricsEndpoint page, Recorder recorder) throws InterruptedException {

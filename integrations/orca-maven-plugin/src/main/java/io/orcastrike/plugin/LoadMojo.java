@@ -27,7 +27,7 @@ abstract class LoadMojo extends OrcaMojo {
 
   /**
    * The JVM to watch: its URL on this machine, its JMX port as HOST:PORT, or its process id.
-   * dns+HOST:PORT watches each address of the host.
+   * dns+HOST:PORT watches each address of the host; one+HOST:PORT says that all lead to one JVM.
    */
   @Parameter(property = "orca.jvm")
   private @Nullable String jvm;

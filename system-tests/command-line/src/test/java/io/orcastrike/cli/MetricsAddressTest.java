@@ -54,7 +54,7 @@ class MetricsAddressTest {
 
   @Test
   void readsALoadBalancerOnceByItsName() throws Exception {
-    JsonNode result = run("http://shop.test:" + port + "/ingress");
+    JsonNode result = run("one+http://shop.test:" + port + "/ingress");
 
     assertThat(result.at("/thresholds/0/state").asText()).isEqualToIgnoringCase("passed");
     assertThat(result.get("targetSeries").findValuesAsText("source"))
@@ -62,6 +62,17 @@ class MetricsAddressTest {
     assertThat(result.get("targetSeries").findValuesAsText("description"))
         .containsOnlyOnce("processors in use", "resident memory");
     assertThat(result.path("costs")).isEmpty();
+    assertThat(result.toString()).doesNotContain("SeveralAddresses");
+  }
+
+  @Test
+  void knowsNoCostOfSeveralAddressesWithoutAPrefix() throws Exception {
+    String limit = "perIteration(\"process_cpu_seconds_total\").atMost(100)";
+
+    JsonNode result = run("http://shop.test:" + port + "/pod", limit);
+
+    assertThat(result.at("/thresholds/0/state").asText()).isEqualToIgnoringCase("inconclusive");
+    assertThat(result.at("/thresholds/0/faults/0/kind").asText()).isEqualTo("SeveralAddresses");
   }
 
   @Test
@@ -83,13 +94,15 @@ class MetricsAddressTest {
   }
 
   private JsonNode run(String address) throws Exception {
+    return run(address, "targetMax(\"process_resident_memory_bytes\").below(1e10)");
+  }
+
+  private JsonNode run(String address, String limit) throws Exception {
     Files.writeString(folder.resolve("hosts"), HOSTS);
     Files.writeString(
         folder.resolve("Small.java"),
         Sources.body("Small", "it.pause(java.time.Duration.ofSeconds(1));")
-            .replace(
-                "errorRate().below(0.5)",
-                "targetMax(\"process_resident_memory_bytes\").below(1e10)"));
+            .replace("errorRate().below(0.5)", limit));
     Map<String, String> environment = Map.of("JDK_JAVA_OPTIONS", "-Djdk.net.hosts.file=hosts");
     List<String> arguments =
         List.of("run", "Small.java", "--out=out", "--max-lag=1m", "--metrics=" + address);

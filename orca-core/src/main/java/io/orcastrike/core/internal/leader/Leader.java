@@ -22,6 +22,7 @@ import io.orcastrike.result.Fault;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.ProgressData;
+import io.orcastrike.result.internal.wording.FaultWording;
 import io.orcastrike.spi.Clock;
 import java.io.IOException;
 import java.time.Duration;
@@ -167,6 +168,7 @@ public final class Leader {
     log.warnings().forEach(text -> reports.warn(Fault.Topic.RUN, text));
     load.flatMap(RunningLoad::lagWarning).ifPresent(text -> reports.warn(Fault.Topic.RUN, text));
     probes.warnings().forEach(text -> reports.warn(Fault.Topic.PROBE, text));
+    probes.faults().forEach(reports::warn);
     return reports.build(load);
   }
 
@@ -236,6 +238,7 @@ public final class Leader {
       test.plan().tooFewRows().forEach(LOG::warn);
       probes.start(control::hasEnding);
       probes.warnings().forEach(text -> LOG.warn("{}", text)); // while a restart is still cheap
+      probes.faults().forEach(it -> LOG.warn("{}", FaultWording.ALONE.sentence(it).inFull()));
       return Optional.of(invitation).filter(this::fits);
     } catch (TestLifecycle.SetUpException e) {
       control.reportEndings();

@@ -133,7 +133,11 @@ final class ReportAssembler {
   }
 
   void warn(Fault.Topic topic, String text) {
-    warnings.add(new Fault.Message(topic, text));
+    warn(new Fault.Message(topic, text));
+  }
+
+  void warn(Fault fault) {
+    warnings.add(fault);
   }
 
   void verified(Verified outcome) {

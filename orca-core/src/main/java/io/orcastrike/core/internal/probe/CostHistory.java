@@ -129,7 +129,8 @@ public final class CostHistory {
         (name, bySource) -> {
           List<Ratio> ratios = List.copyOf(bySource.values());
           double covered = ratios.stream().mapToDouble(each -> each.iterations).min().orElse(0);
-          if (covered > 0 && !totals.lacksProcess() && ratios.stream().noneMatch(this::isInDoubt)) {
+          boolean isPartial = totals.partialCosts().containsKey(name);
+          if (covered > 0 && !isPartial && ratios.stream().noneMatch(this::isInDoubt)) {
             results.add(
                 new CostResultData(
                     name,

@@ -8,6 +8,7 @@ import io.orcastrike.core.internal.probe.ProbeBatch.Sample;
 import io.orcastrike.core.internal.text.ForeignText;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.CostResult;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetMetric.Kind;
@@ -120,15 +121,10 @@ public final class ProbeBuffer {
     methods.forEach((cost, weights) -> largest.put(cost.id(), weights.largest()));
     ProbeTotals taken =
         new ProbeTotals(
-            probes.stream()
-                .map(
-                    each ->
-                        new ProbeResult(
-                            each.type, each.withReplicas().anyMatch(one -> one.hasData)))
-                .toList(),
+            probes.stream().map(OfProbe::result).toList(),
             analyses,
             largest,
-            probes.stream().anyMatch(OfProbe::missedReplica),
+            partialCosts(),
             probes.stream()
                 .flatMap(OfProbe::withReplicas)
                 .filter(one -> one.hasData || one.replicas.isEmpty())
@@ -137,6 +133,34 @@ public final class ProbeBuffer {
 
     methods.clear();
     return taken;
+  }
+
+  /** The probes of one type add up their counters, so one that misses a process spoils the sums. */
+  private Map<String, List<Fault>> partialCosts() {
+    Map<String, List<Fault>> partial = new HashMap<>();
+    for (List<OfProbe> alike :
+        probes.stream().collect(Collectors.groupingBy(each -> each.type)).values()) {
+      List<Fault> faults = faults(alike);
+      if (!faults.isEmpty()
+          || alike.stream().anyMatch(each -> each.missedReplica() || !each.result().hasData())) {
+        alike.stream()
+            .flatMap(OfProbe::withReplicas)
+            .flatMap(one -> one.counters.stream())
+            .forEach(counter -> partial.put(counter.getLast(), faults));
+      }
+    }
+    return partial;
+  }
+
+  synchronized List<Fault> faults() {
+    return faults(probes);
+  }
+
+  private List<Fault> faults(List<OfProbe> of) {
+    return of.stream()
+        .filter(each -> each.withReplicas().anyMatch(one -> one.hasSeveralAddresses))
+        .<Fault>map(each -> new Fault.SeveralAddresses(mask.apply(each.probe)))
+        .toList();
   }
 
   synchronized List<String> warnings() {
@@ -165,6 +189,7 @@ public final class ProbeBuffer {
     private final Set<String> misses = new LinkedHashSet<>();
     private final Set<String> sources = new HashSet<>();
     private boolean hasData;
+    private boolean hasSeveralAddresses;
     private int metrics;
     private boolean sawInfinity;
     private boolean isPresent = true;
@@ -375,6 +400,13 @@ public final class ProbeBuffer {
       addTo(misses, reason);
     }
 
+    @Override
+    public void severalAddresses() {
+      synchronized (ProbeBuffer.this) {
+        hasSeveralAddresses = true;
+      }
+    }
+
     private void addTo(Set<String> texts, String text) {
       String line = ForeignText.line(text, mask.andThen(credentials), MAX_WARNING);
       synchronized (ProbeBuffer.this) {
@@ -400,6 +432,10 @@ public final class ProbeBuffer {
         elapsed = now;
         this.isPresent = isPresent;
       }
+    }
+
+    ProbeResult result() {
+      return new ProbeResult(type, withReplicas().anyMatch(one -> one.hasData));
     }
 
     ProbeTotals.Instance instance() {

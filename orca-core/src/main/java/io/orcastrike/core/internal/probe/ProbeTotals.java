@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.probe;
 
 import io.orcastrike.result.CostResult;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.ProbeResult;
 import java.util.List;
 import java.util.Map;
@@ -11,14 +12,14 @@ import java.util.Set;
  *
  * @param analyses with what the probes have stored in them
  * @param methods that account for a cost, by the cost's name
- * @param missedReplica whether a replica was not watched for the whole run
+ * @param partialCosts the costs that lack a part of the target, with any faults that say why
  * @param instances what the probes were asked to watch
  */
 public record ProbeTotals(
     List<ProbeResult> probes,
     Analyses analyses,
     Map<String, List<CostResult.Method>> methods,
-    boolean missedReplica,
+    Map<String, List<Fault>> partialCosts,
     List<Instance> instances) {
   /**
    * A replica, or the target of a probe without replicas.
@@ -31,17 +32,6 @@ public record ProbeTotals(
 
   /** Returns the totals of a run without probes, or one that was recovered from its journal. */
   public static ProbeTotals none() {
-    return new ProbeTotals(List.of(), new Analyses(), Map.of(), false, List.of());
-  }
-
-  /**
-   * Tells whether a replica was missed, or only some probes of a type have data: sums would be
-   * wrong.
-   */
-  boolean lacksProcess() {
-    return missedReplica
-        || probes.stream()
-            .anyMatch(
-                probe -> probe.hasData() && probes.contains(new ProbeResult(probe.type(), false)));
+    return new ProbeTotals(List.of(), new Analyses(), Map.of(), Map.of(), List.of());
   }
 }

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.probe;
 
 import io.orcastrike.core.internal.net.TimeLimit;
+import io.orcastrike.result.Fault;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.Probe;
 import java.time.Duration;
@@ -115,6 +116,11 @@ public final class RunProbes implements AutoCloseable {
   /** Returns the warnings of all probes. */
   public List<String> warnings() {
     return buffer.warnings();
+  }
+
+  /** Returns the faults of all probes, which the warnings do not repeat. */
+  public List<Fault> faults() {
+    return buffer.faults();
   }
 
   /** Tells the probes to stop, without waiting. */

@@ -4,6 +4,7 @@ import io.orcastrike.api.Selector;
 import io.orcastrike.core.internal.probe.ProbeBatch.Definition;
 import io.orcastrike.core.internal.probe.ProbeBatch.Sample;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.TargetSeries.Point;
@@ -53,6 +54,7 @@ public final class TargetHistory {
 
   private int lastStart;
   private List<ProbeTotals.Instance> instances = List.of();
+  private Map<String, List<Fault>> partialCosts = Map.of();
 
   /** The seconds in a slot, a power of two. */
   private int grain = 1;
@@ -126,6 +128,12 @@ public final class TargetHistory {
   /** Adds what the probes hand over at the end. */
   public void add(ProbeTotals totals) {
     instances = totals.instances();
+    partialCosts = totals.partialCosts();
+  }
+
+  /** Returns the faults of probes that make a cost unknown. */
+  public List<Fault> faultsOf(String cost) {
+    return partialCosts.getOrDefault(cost, List.of());
   }
 
   /** Returns what the probes were asked to watch; nothing until they have stopped. */

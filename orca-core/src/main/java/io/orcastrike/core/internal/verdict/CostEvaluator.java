@@ -12,7 +12,7 @@ import io.orcastrike.result.internal.ThresholdResultDataBuilder;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
-import java.util.List;
+import java.util.Optional;
 
 /** Evaluates a threshold on what an iteration costs the system under test. */
 record CostEvaluator(Threshold threshold) implements ThresholdEvaluator {
@@ -20,17 +20,20 @@ record CostEvaluator(Threshold threshold) implements ThresholdEvaluator {
   @Override
   public ThresholdResult result(Measurements run, long missing, FailurePeriods periods) {
     String name = threshold.metric().subject().orElseThrow();
-    List<CostResult> costs = run.costs().stream().filter(cost -> cost.name().equals(name)).toList();
-    Remark absence = costs.isEmpty() ? new Remark.NotMeasured() : new Remark.CostUnknown();
-    return costs.stream()
-        .filter(cost -> cost.perIteration().isPresent())
-        .findFirst()
-        .map(cost -> result(cost, missing, run.plan().measuredFrom() > 0))
-        .orElseGet(
-            () ->
-                ThresholdResultData.builder(threshold, Origin.PLAN, State.NO_DATA)
-                    .remark(absence)
-                    .build());
+    Optional<CostResult> cost =
+        run.costs().stream().filter(each -> each.name().equals(name)).findFirst();
+    if (cost.isEmpty()) {
+      return ThresholdResultData.builder(threshold, Origin.PLAN, State.NO_DATA)
+          .remark(new Remark.NotMeasured())
+          .build();
+    }
+    if (cost.get().perIteration().isEmpty()) { // the target has it, but Orca could not measure it
+      return ThresholdResultData.builder(threshold, Origin.PLAN, State.INCONCLUSIVE)
+          .remark(new Remark.CostUnknown())
+          .faults(run.target().faultsOf(name))
+          .build();
+    }
+    return result(cost.get(), missing, run.plan().measuredFrom() > 0);
   }
 
   /**

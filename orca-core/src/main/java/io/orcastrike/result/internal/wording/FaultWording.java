@@ -268,6 +268,12 @@ public record FaultWording(int drones) {
       case Fault.TargetPausedByDumps it ->
           say("Orca's thread dumps paused the target for %s of the time", percent(it.share()));
       case Fault.CauseUnknown it -> say("%s", it.reason());
+      case Fault.SeveralAddresses it ->
+          say("the host of %s has several IP addresses, and Orca watched only one", it.probe())
+              .adding(", so the costs from there are unknown")
+              .advising(
+                  "if each IP address is an instance, write dns+ before the probe's address; if"
+                      + " they are a load balancer for one instance, write one+");
       case Fault.Message it -> say("%s", it.text());
     };
   }

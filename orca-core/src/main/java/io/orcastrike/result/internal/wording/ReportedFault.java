@@ -74,6 +74,7 @@ public record ReportedFault(RunReport report, Fault fault, List<Fault> faults) {
         case Fault.UnknownExemption it -> WARNING;
         case Fault.CallsNotRecorded it -> WARNING;
         case Fault.TooManyNames it -> WARNING;
+        case Fault.SeveralAddresses it -> WARNING;
         case Fault.Message it -> it.topic() == Fault.Topic.LAG ? TRUST : WARNING;
       };
     }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.orcastrike.core.internal.probe.ProbeBatch.Increase;
 import io.orcastrike.result.CostResult;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.ProbeResult;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ class CostHistoryTest {
   private final TargetHistory load = new TargetHistory(Set.of(), 0);
   private IntUnaryOperator endedIn = second -> 10;
   private int drained = 10;
-  private List<ProbeResult> probes = List.of();
+  private Map<String, List<Fault>> partial = Map.of();
   private CostHistory costs = new CostHistory(load, 0);
 
   @Test
@@ -128,7 +128,7 @@ class CostHistoryTest {
 
   @Test
   void isUnknownIfOneOfTwoProcessesWasNotWatched() {
-    probes = List.of(new ProbeResult("JvmProbe", true), new ProbeResult("JvmProbe", false));
+    partial = Map.of("calls", List.of());
     read("one", -0.5, 10.5, time -> 30 * Math.clamp(time, 0, 10));
 
     assertThat(runToEnd().coverage()).isZero();
@@ -170,7 +170,7 @@ class CostHistoryTest {
     }
     costs.end();
     return costs
-        .results(new ProbeTotals(probes, new Analyses(), Map.of(), false, List.of()))
+        .results(new ProbeTotals(List.of(), new Analyses(), Map.of(), partial, List.of()))
         .getFirst();
   }
 

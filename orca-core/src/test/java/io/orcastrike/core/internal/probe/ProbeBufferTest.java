@@ -43,7 +43,7 @@ class ProbeBufferTest {
             "shop:80 at a, b: it has too many counters, so some costs are left out",
             "shop:80 at a, b: wrong password ***");
     assertThat(buffer.takeTotals().probes()).containsExactly(new ProbeResult("Probe", true));
-    assertThat(buffer.takeTotals().lacksProcess()).isFalse();
+    assertThat(buffer.takeTotals().partialCosts()).isEmpty();
   }
 
   @Test
@@ -52,14 +52,29 @@ class ProbeBufferTest {
     recorder.replica("a").count("a", "calls", Instant.EPOCH, Instant.ofEpochSecond(1), 1);
     recorder.replica("b");
 
-    assertThat(buffer.takeTotals().lacksProcess()).isTrue();
+    assertThat(buffer.takeTotals().partialCosts()).containsOnlyKeys("calls");
   }
 
   @Test
-  void lacksAProcessIfAReplicaWasMissed() {
-    recorder.replica("a").missed("it came late");
+  void lacksAProcessIfOneOfTwoProbesRecordsNothing() {
+    buffer.begin(Instant.EPOCH, Instant.EPOCH);
+    recorder.count("a", "calls", Instant.EPOCH, Instant.ofEpochSecond(1), 1);
+    buffer.recorder("b", "Probe", List.of());
 
-    assertThat(buffer.takeTotals().lacksProcess()).isTrue();
+    assertThat(buffer.takeTotals().partialCosts()).containsOnlyKeys("calls");
+  }
+
+  @Test
+  void keepsTheCostsOfOtherKindsOfProbeIfAReplicaWasMissed() {
+    buffer.begin(Instant.EPOCH, Instant.EPOCH);
+    Probe.Recorder replica = recorder.replica("a");
+    replica.count("a", "calls", Instant.EPOCH, Instant.ofEpochSecond(1), 1);
+    replica.missed("it came late");
+    buffer
+        .recorder("db", "DatabaseProbe", List.of())
+        .count("db", "blocks", Instant.EPOCH, Instant.ofEpochSecond(1), 1);
+
+    assertThat(buffer.takeTotals().partialCosts()).containsOnlyKeys("calls");
   }
 
   @Test

@@ -108,6 +108,23 @@ class RunProbesTest {
   }
 
   @Test
+  void neitherPassesNorBlamesTheServiceIfItsHostHasSeveralAddresses() throws Exception {
+    Probe ofOneInstance =
+        new Fake(
+            "shop",
+            recorder -> {
+              recorder.severalAddresses();
+              return () -> recorder.count("shop", "sqlStatements", Instant.EPOCH, now(), 6 * 4);
+            });
+
+    RunReport limited = run(ofOneInstance, perIteration(Cost.SQL_STATEMENTS).atMost(5));
+
+    assertThat(limited.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    assertThat(limited.loadAnswer().next().getFirst().text()).contains("dns+", "one+");
+    assertThat(run(ofOneInstance).verdict()).isEqualTo(Verdict.PASSED);
+  }
+
+  @Test
   void warnsAboutFailingProbeAndPasses() throws Exception {
     RunReport report =
         run(

@@ -62,7 +62,9 @@ class TargetEvaluatorTest {
       instances.add(new ProbeTotals.Instance(name, probe, Set.of(name), pod.absent));
     }
     run.results()
-        .add(new ProbeTotals(List.of(), ProbeTotals.none().analyses(), Map.of(), false, instances));
+        .add(
+            new ProbeTotals(
+                List.of(), ProbeTotals.none().analyses(), Map.of(), Map.of(), instances));
     return run.result();
   }
 

@@ -73,6 +73,7 @@ class FaultWordingTest {
           new Fault.UnknownExemption("chta"),
           new Fault.CallsNotRecorded(List.of("", "pay")),
           new Fault.TooManyNames(List.of("/items/7", "/items/8"), 15, 0, 0),
+          new Fault.SeveralAddresses("http://shop:8080/metrics"),
           new Fault.FailuresHidden(new Fault.TooManyNames(List.of("/items/7"), 15, 9, 3)),
           new Fault.DronesLate(9, 15, "north", 9),
           new Fault.DroneSuspended(TIME),

@@ -25,7 +25,8 @@ public final class ProbeOptions {
       converter = UrlConverter.class,
       description =
           "Scrape the target's Prometheus page once a second; may be repeated. dns+URL scrapes"
-              + " each address of the host. Credentials come"
+              + " each address of the host; one+URL says that all lead to one instance."
+              + " Credentials come"
               + " from ORCA_METRICS_TOKEN, or ORCA_METRICS_USER and ORCA_METRICS_PASSWORD.")
   List<String> metrics = new ArrayList<>();
 
@@ -50,7 +51,8 @@ public final class ProbeOptions {
       description =
           "Watch the target's JVM with thread dumps and Flight Recorder. Name it by its URL on this"
               + " machine, such as http://localhost:8080, by its JMX port, or by its process id;"
-              + " may be repeated. dns+HOST:PORT watches each address of the host."
+              + " may be repeated. dns+HOST:PORT watches each address of the host;"
+              + " one+HOST:PORT says that all lead to one JVM."
               + " JMX credentials come from ORCA_JVM_USER and ORCA_JVM_PASSWORD.")
   List<String> jvms = new ArrayList<>();
 

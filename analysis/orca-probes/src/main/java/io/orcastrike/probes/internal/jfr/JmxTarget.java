@@ -4,7 +4,7 @@ import com.sun.tools.attach.AttachNotSupportedException;
 import com.sun.tools.attach.VirtualMachine;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.internal.Addresses;
-import io.orcastrike.probes.internal.replica.Replicas;
+import io.orcastrike.probes.internal.replica.Instances;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -40,7 +40,7 @@ public final class JmxTarget {
   /** Where the JVM is. */
   private sealed interface Location {}
 
-  private record Jmx(JmxHost host, int port, boolean hasReplicas) implements Location {}
+  private record Jmx(JmxHost host, int port, Instances instances) implements Location {}
 
   private record Pid(long id) implements Location {}
 
@@ -59,7 +59,7 @@ public final class JmxTarget {
     this.requiresTls = requiresTls;
   }
 
-  /** Parses the URL of a service, {@code [dns+]HOST:PORT} of JMX, or a process id. */
+  /** Parses the URL of a service, {@code [dns+|one+]HOST:PORT} of JMX, or a process id. */
   public static JmxTarget parse(String text) {
     return new JmxTarget(location(text), List.of(), false);
   }
@@ -71,18 +71,18 @@ public final class JmxTarget {
     if (URL.matcher(text).matches()) {
       return new Service(Target.of(text));
     }
-    boolean hasReplicas = text.startsWith(Replicas.PREFIX);
-    Matcher address = ADDRESS.matcher(text.substring(hasReplicas ? Replicas.PREFIX.length() : 0));
+    Instances instances = Instances.of(text);
+    Matcher address = ADDRESS.matcher(instances.strip(text));
     if (!address.matches() || Integer.parseInt(address.group(2)) > 65_535) {
       throw new IllegalArgumentException(
-          (hasReplicas
-                  ? "the replicas of a JVM must be dns+HOST:PORT, "
+          (instances != Instances.UNKNOWN
+                  ? "after dns+ or one+, a JVM must be HOST:PORT, "
                   : "the JVM must be a URL, HOST:PORT or a process id, ")
               + (text.contains("@")
                   ? "without user and password"
                   : "was \"" + Addresses.rejected(text) + "\""));
     }
-    return new Jmx(new JmxHost(address.group(1)), Integer.parseInt(address.group(2)), hasReplicas);
+    return new Jmx(new JmxHost(address.group(1)), Integer.parseInt(address.group(2)), instances);
   }
 
   /** Returns a copy that logs in. */
@@ -100,18 +100,21 @@ public final class JmxTarget {
     return new JmxTarget(location, login, true);
   }
 
-  /** Returns the host of a JMX port, if all its replicas were asked for. */
-  public Optional<String> replicatedHost() {
-    return location instanceof Jmx jmx && jmx.hasReplicas()
-        ? Optional.of(jmx.host().name())
-        : Optional.empty();
+  /** Returns the host of a JMX port; empty for a process on this machine. */
+  public Optional<String> host() {
+    return location instanceof Jmx jmx ? Optional.of(jmx.host().name()) : Optional.empty();
   }
 
-  /** Returns a copy for one address of the {@link #replicatedHost}. */
+  /** Returns what the addresses of the {@link #host} stand for. */
+  public Instances instances() {
+    return location instanceof Jmx jmx ? jmx.instances() : Instances.ONE;
+  }
+
+  /** Returns a copy for one address of the {@link #host}. */
   public JmxTarget at(InetAddress replica) {
     Jmx all = (Jmx) location;
     JmxHost one = new JmxHost(all.host().name(), Optional.of(replica));
-    return new JmxTarget(new Jmx(one, all.port(), false), login, requiresTls);
+    return new JmxTarget(new Jmx(one, all.port(), Instances.ONE), login, requiresTls);
   }
 
   /** Returns {@code shop:9010} or {@code pid 4711}. A service has the host and port of its URL. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.core.internal.bundle.SecretMask;
+import io.orcastrike.probes.internal.replica.Instances;
 import io.orcastrike.probes.internal.replica.Replicas;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,7 +19,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -53,35 +53,34 @@ public final class MetricsEndpoint {
     }
   }
 
-  /** What the URL's host stands for. */
-  private enum Host {
-    TARGET,
-    ALL_REPLICAS,
-    ONE_REPLICA
-  }
-
   private final URI url;
   private final @Nullable String authorization;
   private final @Nullable SSLContext tls;
-  private final Host host;
+  private final Instances instances;
+  private final boolean isReplica;
 
   private MetricsEndpoint(
-      URI url, @Nullable String authorization, @Nullable SSLContext tls, Host host) {
-    this.host = host;
+      URI url,
+      @Nullable String authorization,
+      @Nullable SSLContext tls,
+      Instances instances,
+      boolean isReplica) {
+    this.instances = instances;
+    this.isReplica = isReplica;
     this.url = url;
     this.authorization = authorization;
     this.tls = tls;
   }
 
   /**
-   * Parses a URL, perhaps after {@code dns+}. Errors do not repeat it, since it may hold a
-   * password.
+   * Parses a URL, perhaps after a prefix of {@link Instances}. Errors do not repeat it, since it
+   * may hold a password.
    */
   public static MetricsEndpoint of(String text) {
-    boolean hasReplicas = text.startsWith(Replicas.PREFIX);
+    Instances instances = Instances.of(text);
     URI url;
     try {
-      url = new URI(text.substring(hasReplicas ? Replicas.PREFIX.length() : 0));
+      url = new URI(instances.strip(text));
     } catch (URISyntaxException e) {
       throw invalid(e.getReason().toLowerCase(Locale.ROOT));
     }
@@ -95,7 +94,7 @@ public final class MetricsEndpoint {
     if (url.getHost() == null || url.getPort() > 65_535) {
       throw invalid("no valid host and port");
     }
-    return new MetricsEndpoint(url, null, null, hasReplicas ? Host.ALL_REPLICAS : Host.TARGET);
+    return new MetricsEndpoint(url, null, null, instances, false);
   }
 
   private static IllegalArgumentException invalid(String reason) {
@@ -106,17 +105,22 @@ public final class MetricsEndpoint {
 
   /** Returns a copy that sends this Authorization header. */
   public MetricsEndpoint authorizedBy(String header) {
-    return new MetricsEndpoint(url, header, tls, host);
+    return new MetricsEndpoint(url, header, tls, instances, isReplica);
   }
 
   /** Returns a copy that uses this context for HTTPS. */
   public MetricsEndpoint using(SSLContext context) {
-    return new MetricsEndpoint(url, authorization, context, host);
+    return new MetricsEndpoint(url, authorization, context, instances, isReplica);
   }
 
-  /** Returns the URL's host, if all its replicas were asked for. */
-  public Optional<String> replicatedHost() {
-    return host == Host.ALL_REPLICAS ? Optional.of(url.getHost()) : Optional.empty();
+  /** Returns the URL's host. */
+  public String host() {
+    return url.getHost();
+  }
+
+  /** Returns what the host's addresses stand for. */
+  public Instances instances() {
+    return instances;
   }
 
   /** Returns a copy for one address of the host. A certificate must still name the host. */
@@ -126,7 +130,7 @@ public final class MetricsEndpoint {
     try {
       SSLContext trusted = tls == null ? SSLContext.getDefault() : tls;
       return new MetricsEndpoint(
-          direct, authorization, NamedTls.of(trusted, url.getHost()), Host.ONE_REPLICA);
+          direct, authorization, NamedTls.of(trusted, url.getHost()), Instances.ONE, true);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("cannot load the JVM's TLS settings", e);
     }
@@ -155,7 +159,7 @@ public final class MetricsEndpoint {
 
   HttpClient newClient() {
     HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
-    if (host == Host.ONE_REPLICA) {
+    if (isReplica) {
       client.proxy(HttpClient.Builder.NO_PROXY); // http.nonProxyHosts has the name, not the address
     }
     return (tls == null ? client : client.sslContext(tls)).build();

@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by many threads.
  */
 public final class Replicas implements AutoCloseable {
-  /** Asks for all replicas of the address that follows, as in Thanos and Mimir. */
-  public static final String PREFIX = "dns+";
-
   /** In a whole run, since the result keeps the series of those that have left. */
   static final int MAX = 16;
 
@@ -77,7 +74,7 @@ public final class Replicas implements AutoCloseable {
    * Returns when each present replica has been tried. Later ones are noticed when the JVM's DNS
    * cache expires, whose settings belong to the application.
    */
-  public static Replicas watch(String host, Recorder recorder, Watcher watcher)
+  static Replicas watch(String host, Recorder recorder, Watcher watcher)
       throws InterruptedException {
     Resolver dns = name -> List.of(InetAddress.getAllByName(name));
     return new Replicas(host, dns, Duration.ofSeconds(1), recorder, watcher).start();

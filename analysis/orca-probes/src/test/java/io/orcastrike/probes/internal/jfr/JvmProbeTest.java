@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.orcastrike.probes.JvmProbe;
 import io.orcastrike.probes.internal.profile.Site;
+import io.orcastrike.probes.internal.replica.Instances;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -65,10 +66,13 @@ class JvmProbeTest {
 
   @Test
   void hasReplicasOnlyIfAsked() {
-    assertThat(JmxTarget.parse("shop:9010").replicatedHost()).isEmpty();
-    assertThat(JmxTarget.parse("dns+shop:9010").withTls().replicatedHost()).contains("shop");
+    assertThat(JmxTarget.parse("shop:9010").instances()).isEqualTo(Instances.UNKNOWN);
+    assertThat(JmxTarget.parse("one+shop:9010").instances()).isEqualTo(Instances.ONE);
+    assertThat(JmxTarget.parse("dns+shop:9010").withTls())
+        .returns(Instances.EACH, JmxTarget::instances)
+        .returns("shop:9010", JmxTarget::name);
     assertThatThrownBy(() -> JvmProbe.of("dns+http://shop:8080"))
-        .hasMessageContaining("must be dns+HOST:PORT");
+        .hasMessageContaining("must be HOST:PORT");
   }
 
   @Test
