@@ -7,11 +7,14 @@ import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.compare.FigureComparer.Rating;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Detects changes in the key figures of the scenarios and steps that two runs share. Each {@link
- * SharedScenario} says which figures can be compared, and a {@link FigureComparer} rates them.
+ * Detects changes in the key figures of the scenarios and steps that two runs share, and in the
+ * {@link LimitedTimes}. Each {@link SharedScenario} says which figures can be compared, and a
+ * {@link FigureComparer} rates them.
  */
 final class ChangeDetector {
   /** The false-positive rate for two equal runs, over all figures together. */
@@ -20,34 +23,48 @@ final class ChangeDetector {
   /** The figure that stands for all latencies in a summary. */
   static final String HEADLINE = "p95";
 
-  private static final List<Integer> OF_SCENARIO = List.of(50, 95, 99);
-  private static final List<Integer> OF_STEP = List.of(50, 95);
+  private static final List<Double> OF_SCENARIO = List.of(50.0, 95.0, 99.0);
+  private static final List<Double> OF_STEP = List.of(50.0, 95.0);
 
   private final FigureComparer figures;
+  private final LimitedTimes limited;
   private final double deviationsOfScenarios;
   private final double deviationsOfSteps;
 
   /**
    * What changed.
    *
-   * @param changes scenario by scenario, each followed by its steps
+   * @param changes scenario by scenario, each followed by its steps, and then custom distributions
    * @param possible the figures that moved, but not far enough to count
    * @param fellBehind whether the target completed less than was due
    */
   record Detected(List<Change> changes, List<Change> possible, boolean fellBehind) {}
 
-  private ChangeDetector(List<SharedScenario> scenarios, FigureComparer figures) {
-    int overallKeys = scenarios.stream().mapToInt(each -> each.overallKeys().size()).sum();
-    int steps = scenarios.stream().mapToInt(each -> each.steps().size()).sum();
-    int overallFigures = overallKeys * (OF_SCENARIO.size() + 1); // percentiles and throughput
+  private ChangeDetector(
+      List<SharedScenario> scenarios, LimitedTimes limited, FigureComparer figures) {
     this.figures = figures;
-    this.deviationsOfScenarios = deviations(overallFigures);
-    this.deviationsOfSteps = deviations(overallFigures + steps * OF_STEP.size());
+    this.limited = limited;
+    int overall = 0;
+    int others = limited.distributions().size() * OF_SCENARIO.size();
+    for (SharedScenario scenario : scenarios) {
+      for (Selector key : scenario.overallKeys()) {
+        overall += limited.percentiles(key, OF_SCENARIO).size() + 1; // and the throughput
+      }
+      for (Selector key : stepsAndPhases(scenario)) {
+        others += limited.percentiles(key, OF_STEP).size();
+      }
+    }
+    this.deviationsOfScenarios = deviations(overall);
+    this.deviationsOfSteps = deviations(overall + others);
   }
 
-  static Detected detect(List<SharedScenario> scenarios, FigureComparer figures) {
-    ChangeDetector detector = new ChangeDetector(scenarios, figures);
-    List<Detected> all = scenarios.stream().map(detector::detectIn).toList();
+  static Detected detect(
+      List<SharedScenario> scenarios, LimitedTimes limited, FigureComparer figures) {
+    ChangeDetector detector = new ChangeDetector(scenarios, limited, figures);
+    List<Detected> all = new ArrayList<>(scenarios.stream().map(detector::detectIn).toList());
+    if (!scenarios.isEmpty()) {
+      all.add(detected(detector.rateDistributions(), /* hasPlannedRate= */ false));
+    }
     return new Detected(
         all.stream().flatMap(each -> each.changes().stream()).toList(),
         ChangeOrder.named(all.stream().flatMap(each -> each.possible().stream()).toList()),
@@ -60,7 +77,10 @@ final class ChangeDetector {
   }
 
   private Detected detectIn(SharedScenario scenario) {
-    List<Rating> ratings = withoutFalseGains(rate(scenario));
+    return detected(withoutFalseGains(rate(scenario)), scenario.hasPlannedRate());
+  }
+
+  private static Detected detected(List<Rating> ratings, boolean hasPlannedRate) {
     List<Change> changes = ratings.stream().<Change>map(Rating::change).toList();
     List<Change> possible =
         ratings.stream()
@@ -71,7 +91,7 @@ final class ChangeDetector {
     boolean completedLess =
         changes.stream()
             .anyMatch(each -> each.kind() == Kind.THROUGHPUT && each.outcome() == Outcome.WORSE);
-    return new Detected(changes, possible, completedLess && scenario.hasPlannedRate());
+    return new Detected(changes, possible, completedLess && hasPlannedRate);
   }
 
   /** Rates the figures of a scenario, in the order in which they are shown. */
@@ -91,6 +111,26 @@ final class ChangeDetector {
       figures.errors(step).ifPresent(ratings::add);
       ratings.addAll(latencies(step, OF_STEP, deviationsOfSteps));
     }
+    for (Selector phase : limited.phases(scenario.name())) {
+      ratings.addAll(latencies(phase, OF_STEP, deviationsOfSteps));
+    }
+    return ratings;
+  }
+
+  private List<Selector> stepsAndPhases(SharedScenario scenario) {
+    return Stream.concat(scenario.steps().stream(), limited.phases(scenario.name()).stream())
+        .toList();
+  }
+
+  private List<Rating> rateDistributions() {
+    List<Rating> ratings = new ArrayList<>();
+    for (Map.Entry<String, Double> limit : limited.distributions().entrySet()) {
+      for (double percent : OF_SCENARIO) {
+        figures
+            .distribution(limit.getKey(), limit.getValue(), percent, deviationsOfSteps)
+            .ifPresent(ratings::add);
+      }
+    }
     return ratings;
   }
 
@@ -106,8 +146,8 @@ final class ChangeDetector {
         : Optional.empty();
   }
 
-  private List<Rating> latencies(Selector key, List<Integer> percents, double deviations) {
-    return percents.stream()
+  private List<Rating> latencies(Selector key, List<Double> usual, double deviations) {
+    return limited.percentiles(key, usual).stream()
         .flatMap(percent -> figures.latency(key, percent, deviations).stream())
         .toList();
   }

@@ -20,6 +20,7 @@ final class ChangeOrder {
           Change.Kind.ERRORS,
           Change.Kind.CHECK,
           Change.Kind.LATENCY,
+          Change.Kind.DISTRIBUTION,
           Change.Kind.GROWTH,
           Change.Kind.THROUGHPUT);
 
@@ -31,7 +32,9 @@ final class ChangeOrder {
     Predicate<Change> isRepetition = repetitions(changes);
     for (Change change : changes) {
       if (change.outcome() != Outcome.NOISE) {
-        String figure = change.kind() == Change.Kind.LATENCY ? "" : change.figure();
+        boolean isPercentile =
+            change.kind() == Change.Kind.LATENCY || change.kind() == Change.Kind.DISTRIBUTION;
+        String figure = isPercentile ? "" : change.figure();
         found.merge(
             List.of(change.key(), figure, change.outcome()),
             change,

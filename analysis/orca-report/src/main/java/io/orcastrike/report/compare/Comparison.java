@@ -80,6 +80,12 @@ public sealed interface Comparison permits ComparisonData {
   /** Returns sentences on how the test changed, and what the comparison could not have seen. */
   List<String> notes();
 
+  /**
+   * Returns, in plain words, the requests and scenarios that the test has gained or lost. They can
+   * make the later run worse, although the target is the same.
+   */
+  List<String> testChanges();
+
   /** Returns the number of earlier runs. */
   int runsBefore();
 
@@ -180,12 +186,16 @@ public sealed interface Comparison permits ComparisonData {
   /** How a figure of a scenario or step changed. */
   @Experimental
   sealed interface Change permits ChangeData {
-    /** Returns what changed: the requests of a scenario, its iterations, or one of its steps. */
+    /**
+     * Returns what changed: the requests of a scenario, its iterations, or one of its steps or
+     * phases. For a custom distribution, it has no scenario, and the name as its step.
+     */
     Selector key();
 
     /**
      * Returns what was compared, which determines the unit: a share from 0 to 1 for errors and
-     * checks, successes per second for throughput, milliseconds for latency, a factor for growth.
+     * checks, successes per second for throughput, milliseconds for latency, a factor for growth,
+     * and the author's own unit for a distribution.
      */
     Change.Kind kind();
 
@@ -219,7 +229,9 @@ public sealed interface Comparison permits ComparisonData {
       /** A percentile of the times. */
       LATENCY,
       /** The median latency in the last third of a run, divided by that in the first. */
-      GROWTH
+      GROWTH,
+      /** A percentile of a custom distribution that has an upper limit. */
+      DISTRIBUTION
     }
   }
 

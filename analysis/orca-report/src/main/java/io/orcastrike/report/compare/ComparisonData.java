@@ -16,6 +16,7 @@ record ComparisonData(
     List<String> unjudged,
     List<String> warnings,
     List<String> notes,
+    List<String> testChanges,
     int runsBefore,
     int runsAfter,
     List<Difference> setUp,
@@ -30,6 +31,7 @@ record ComparisonData(
     unjudged = List.copyOf(unjudged);
     warnings = List.copyOf(warnings);
     notes = List.copyOf(notes);
+    testChanges = List.copyOf(testChanges);
     setUp = List.copyOf(setUp);
   }
 }

@@ -6,7 +6,7 @@ import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.compare.Comparison.StatementChange;
 import io.orcastrike.report.internal.format.CostFormat;
 import io.orcastrike.result.CostResult;
-import io.orcastrike.result.ProbeResult;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.CostResultData;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Stream;
 
-/** Compares what an iteration cost the target, among the runs that had the same probes. */
+/** Compares each cost of an iteration, among the runs that had the same {@link CostSources}. */
 final class CostComparer {
 
   /**
@@ -50,7 +50,6 @@ final class CostComparer {
   private final Load load;
   private final double minChange;
 
-  private final List<String> probes;
   private final Set<String> names = new LinkedHashSet<>();
   private final List<CostChange> changes = new ArrayList<>();
   private final List<String> unjudged = new ArrayList<>();
@@ -67,13 +66,18 @@ final class CostComparer {
     this.history = history;
     this.load = load;
 
-    this.probes = SetupDifferences.probes(after.getLast());
     this.recent = history.sinceAccepted();
-    List<RunReport> all = Stream.concat(after.stream(), recent.stream()).toList();
-    all.stream()
-        .filter(this::hasProbes)
-        .forEach(run -> run.costs().forEach(cost -> names.add(cost.name())));
-    if (all.stream().allMatch(run -> run.costs().isEmpty())) {
+    Set<String> ofOtherProbes = new LinkedHashSet<>();
+    for (RunReport run : Stream.concat(after.stream(), recent.stream()).toList()) {
+      for (CostResult cost : run.costs()) {
+        if (before.stream().noneMatch(earlier -> hasSources(earlier, cost.name()))) {
+          ofOtherProbes.add(cost.name());
+        } else if (hasSources(run, cost.name())) {
+          names.add(cost.name());
+        }
+      }
+    }
+    if (names.isEmpty() && ofOtherProbes.isEmpty()) {
       return;
     }
     if (load == Load.UNSOUND) {
@@ -81,14 +85,20 @@ final class CostComparer {
       compareBlocksPerCall();
     } else if (load == Load.OTHER) {
       omit("costs", "Costs are not compared, because the runs had different loads.");
-    } else if (before.stream().noneMatch(this::hasProbes)) {
+    } else if (names.isEmpty()) {
       omit("costs", "Costs are not compared, because the runs had different probes.");
     } else {
+      for (String name : ofOtherProbes) {
+        String title = new CostFormat(name).title();
+        omit(
+            title,
+            "Orca cannot compare %s, because the runs had different probes.".formatted(title));
+      }
       String blocks = Cost.DATABASE_BLOCKS.id();
       if (figures(recent, blocks).isEmpty() || figures(after, blocks).isEmpty()) {
         compareBlocksPerCall();
       }
-      List<String> unknown = names.stream().filter(this::lacksIterations).toList();
+      List<String> unknown = names.stream().filter(this::isUnknown).toList();
       if (!unknown.isEmpty()) {
         explain(unknown);
       }
@@ -149,11 +159,8 @@ final class CostComparer {
     heavierCalls = new GrownStatements(recent, after.getLast()).readingPerCall();
   }
 
-  /**
-   * Tells whether a cost is unknown because iterations were only partly measured, and not because a
-   * probe failed.
-   */
-  private boolean lacksIterations(String name) {
+  /** Tells whether a cost is unknown although its probes worked. */
+  private boolean isUnknown(String name) {
     return isPartlyMeasured(figures(after, name).isEmpty() ? after : recent, name);
   }
 
@@ -161,7 +168,7 @@ final class CostComparer {
   private boolean isPartlyMeasured(List<RunReport> runs, String name) {
     return figures(runs, name).isEmpty()
         && runs.stream()
-            .filter(run -> hasProbes(run) && probesWorked(run))
+            .filter(run -> hasSources(run, name) && new CostSources(run, name).worked())
             .flatMap(run -> run.cost(name).stream())
             .anyMatch(cost -> cost.perIteration().isEmpty());
   }
@@ -175,10 +182,15 @@ final class CostComparer {
     boolean inLater = unknown.stream().anyMatch(name -> isPartlyMeasured(after, name));
     String runs =
         inEarlier && inLater ? "both runs" : inLater ? "the later run" : "the earlier run";
+    boolean hasSeveralAddresses =
+        (inLater ? after : recent)
+            .stream().anyMatch(run -> !run.faults(Fault.SeveralAddresses.class).isEmpty());
     String why =
-        ("because too many iterations of %s were cut off or too long; run much longer than an"
-                + " iteration, or leave out the warm-up and let every iteration finish")
-            .formatted(runs);
+        hasSeveralAddresses
+            ? "because a probe of %s watched only one of several addresses".formatted(runs)
+            : ("because too many iterations of %s were cut off or too long; run much longer than an"
+                    + " iteration, or leave out the warm-up and let every iteration finish")
+                .formatted(runs);
     String costs = unknown.size() < names.size() ? "some costs" : "costs";
     if (unknown.stream().allMatch(name -> figures(recent, name).isEmpty())) {
       omit(costs, "Orca cannot compare %s per iteration, %s.".formatted(costs, why));
@@ -317,13 +329,13 @@ final class CostComparer {
   }
 
   private Optional<CostResult> figure(RunReport run, String name) {
-    return hasProbes(run) && RunComparer.isSound(run)
+    return hasSources(run, name) && RunComparer.isSound(run)
         ? run.cost(name).filter(CostResultData::coversRun)
         : Optional.empty();
   }
 
-  private boolean hasProbes(RunReport run) {
-    return SetupDifferences.probes(run).equals(probes);
+  private boolean hasSources(RunReport run, String name) {
+    return new CostSources(run, name).areAsIn(after.getLast());
   }
 
   /**
@@ -335,16 +347,12 @@ final class CostComparer {
     return Cost.withId(name).isPresent()
         && new CostFormat(name).isCounter()
         && !new CostFormat(name).isOfDatabase()
-        && before.stream().anyMatch(run -> hasProbes(run) && isAbsent(run, name));
+        && before.stream().anyMatch(run -> hasSources(run, name) && isAbsent(run, name));
   }
 
-  /** Tells whether the target did not have a cost, although all probes worked. */
+  /** Tells whether the target did not have a cost, although its probes worked. */
   private static boolean isAbsent(RunReport run, String name) {
-    return run.cost(name).isEmpty() && probesWorked(run);
-  }
-
-  private static boolean probesWorked(RunReport run) {
-    return run.probes().stream().allMatch(ProbeResult::hasData);
+    return run.cost(name).isEmpty() && new CostSources(run, name).worked();
   }
 
   private static double amount(CostResult cost) {

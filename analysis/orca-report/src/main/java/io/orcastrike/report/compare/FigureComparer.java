@@ -1,6 +1,7 @@
 package io.orcastrike.report.compare;
 
 import io.orcastrike.api.Selector;
+import io.orcastrike.api.Statistic;
 import io.orcastrike.report.compare.Comparison.Change.Kind;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.internal.format.Subjects;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.function.DoublePredicate;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.regex.Pattern;
 
 /**
  * Rates the change of one figure. A change must be larger than the sampling error of the two runs.
@@ -34,6 +36,14 @@ final class FigureComparer {
 
   /** A time has no allowance if not even this multiple would be significant. */
   private static final double MAX_FACTOR = 100;
+
+  /**
+   * The smallest change that matters in a distribution of unknown unit, as a share of its limit.
+   */
+  private static final double MIN_OF_LIMIT = 0.02;
+
+  /** The end of a name such as {@code delay ms}, {@code delay_ms} or {@code delayMillis}. */
+  private static final Pattern MILLIS = Pattern.compile("((\\b|_)(ms|millis)|Ms|Millis)\\W?$");
 
   private static final int BISECTIONS = 20;
 
@@ -62,6 +72,13 @@ final class FigureComparer {
    * them.
    */
   private record Pair(RunSamples was, RunSamples is, double factor) {}
+
+  /**
+   * A percentile to compare.
+   *
+   * @param minMicros the smallest difference that matters
+   */
+  private record Percentile(Selector key, Kind kind, double percent, double minMicros) {}
 
   FigureComparer(
       List<RunReport> before,
@@ -93,9 +110,24 @@ final class FigureComparer {
         .map(pair -> rateThroughput(key, pair, isPlanned, deviations));
   }
 
-  Optional<Rating> latency(Selector key, int percent, double deviations) {
+  Optional<Rating> latency(Selector key, double percent, double deviations) {
+    Percentile figure = new Percentile(key, Kind.LATENCY, percent, settings.minDifferenceMicros());
     return pair(run -> run.millis(key, percent))
-        .map(pair -> rateLatency(key, percent, pair, deviations));
+        .map(pair -> rate(figure, pair, run -> run.times(key, percent), deviations));
+  }
+
+  /** Rates a custom distribution as a time. Only its name can tell its unit. */
+  Optional<Rating> distribution(String name, double limit, double percent, double deviations) {
+    boolean isMillis = MILLIS.matcher(name).find();
+    Percentile figure =
+        new Percentile(
+            new Selector(Optional.empty(), Optional.of(name)),
+            Kind.DISTRIBUTION,
+            percent,
+            isMillis ? settings.minDifferenceMicros() : 1e3 * MIN_OF_LIMIT * limit);
+    Function<RunSamples, LatencySample> values = run -> run.values(name, percent, isMillis);
+    return pair(run -> values.apply(run).percentile(percent))
+        .map(pair -> rate(figure, pair, values, deviations));
   }
 
   /** Rates latency that grows during the run, as with a leaking or overloaded target. */
@@ -165,28 +197,32 @@ final class FigureComparer {
         outcome(isLower, false));
   }
 
-  private Rating rateLatency(Selector key, int percent, Pair pair, double deviations) {
-    LatencySample earlier = pair.was().times(key, percent);
-    LatencySample later = pair.is().times(key, percent);
-    double was = earlier.percentile(percent) / 1e3;
-    double is = later.percentile(percent) / 1e3;
-    double minDifference = settings.minDifferenceMicros() / 1e3;
-    boolean isFaster = isLonger(earlier, later, percent, deviations);
+  private Rating rate(
+      Percentile figure, Pair pair, Function<RunSamples, LatencySample> sample, double deviations) {
+    LatencySample earlier = sample.apply(pair.was());
+    LatencySample later = sample.apply(pair.is());
+    double was = earlier.percentile(figure.percent()) / 1e3;
+    double is = later.percentile(figure.percent()) / 1e3;
+    boolean isFaster = isLonger(earlier, later, figure, deviations);
     // Scaling up a much faster run would magnify its jitter, and with it the allowance.
     DoublePredicate isSlower =
         value ->
             isLonger(
                 isFaster ? earlier.times(value / was) : later.times(value / is),
                 earlier,
-                percent,
+                figure,
                 deviations);
-    double allowed = allowed(pair.factor() * was, is, MAX_FACTOR * (was + minDifference), isSlower);
+    double max = MAX_FACTOR * (was + figure.minMicros() / 1e3);
+    double allowed = allowed(pair.factor() * was, is, max, isSlower);
     Outcome outcome = outcome(is > allowed, isFaster && was > pair.factor() * is);
-    ChangeData change = new ChangeData(key, Kind.LATENCY, "p" + percent, was, is, allowed, outcome);
-    return new Rating(change, outcome(isSlower.test(is), isFaster));
+    String name = new Statistic.Percentile(figure.percent()).toString();
+    return new Rating(
+        new ChangeData(figure.key(), figure.kind(), name, was, is, allowed, outcome),
+        outcome(isSlower.test(is), isFaster));
   }
 
   private Rating rateGrowth(Selector key, Pair pair, double deviations) {
+    Percentile median = new Percentile(key, Kind.GROWTH, 50, settings.minDifferenceMicros());
     double was = pair.was().growth(key);
     double is = pair.is().growth(key);
     double usual = Math.max(1, was);
@@ -197,17 +233,17 @@ final class FigureComparer {
             pair.factor() * usual,
             is,
             MAX_FACTOR * usual,
-            value -> isLonger(last.times(value / is), expected, 50, deviations));
+            value -> isLonger(last.times(value / is), expected, median, deviations));
     return new Rating(
         new ChangeData(key, Kind.GROWTH, "growth", was, is, allowed, outcome(is > allowed, false)),
-        outcome(isLonger(last, expected, 50, deviations), false));
+        outcome(isLonger(last, expected, median, deviations), false));
   }
 
   private boolean isLonger(
-      LatencySample times, LatencySample than, int percent, double deviations) {
+      LatencySample times, LatencySample than, Percentile figure, double deviations) {
     double min =
-        Math.max(settings.minChange() * than.percentile(percent), settings.minDifferenceMicros());
-    return times.areLonger(than, percent, min, deviations);
+        Math.max(settings.minChange() * than.percentile(figure.percent()), figure.minMicros());
+    return times.areLonger(than, figure.percent(), min, deviations);
   }
 
   static Outcome outcome(boolean worse, boolean better) {

@@ -12,9 +12,15 @@ import java.util.List;
  * @param failed the number of failures, which might have been the fastest or the slowest
  * @param delay how much of each value may be due to the machine
  * @param factor a multiplier for all values
+ * @param isUndated whether it is unknown when the values were recorded, as for a custom metric
  */
 record LatencySample(
-    Distribution values, List<Distribution> pieces, long failed, double delay, double factor) {
+    Distribution values,
+    List<Distribution> pieces,
+    long failed,
+    double delay,
+    double factor,
+    boolean isUndated) {
   /** The minimum number of time spans for estimating the variance. */
   private static final int MIN_PIECES = 5;
 
@@ -27,8 +33,13 @@ record LatencySample(
    */
   private static final double PAUSES = 0.02;
 
+  LatencySample(
+      Distribution values, List<Distribution> pieces, long failed, double delay, double factor) {
+    this(values, pieces, failed, delay, factor, false);
+  }
+
   LatencySample times(double more) {
-    return new LatencySample(values, pieces, failed, delay, factor * more);
+    return new LatencySample(values, pieces, failed, delay, factor * more, isUndated);
   }
 
   /** Returns the percentile as it was measured; NaN without values. */
@@ -98,10 +109,13 @@ record LatencySample(
    * noise and barely affects the estimate.
    */
   private double variance(double micros) {
+    double share = above(micros, values) / values.count();
+    if (isUndated) { // assume the worst: all values of a span lay on the same side
+      return share * (1 - share) / RunSamples.MAX_PIECES;
+    }
     if (pieces.size() < MIN_PIECES) {
       return 0;
     }
-    double share = above(micros, values) / values.count();
     double squares = 0;
     double last = Double.NaN;
     for (Distribution piece : pieces) {

@@ -172,7 +172,9 @@ public final class RunComparer {
     UsualLag lag = UsualLag.of(earlier);
     ChangeDetector.Detected detected =
         ChangeDetector.detect(
-            scenarios, new FigureComparer(earlier, later, history, lag, settings));
+            scenarios,
+            new LimitedTimes(after),
+            new FigureComparer(earlier, later, history, lag, settings));
     List<Change> changes = detected.changes();
     Load load;
     if (detected.fellBehind()
@@ -250,7 +252,10 @@ public final class RunComparer {
         .distinct()
         .forEach(unjudged::add);
     List<String> notes = new ArrayList<>();
-    SetupDifferences.ofTest(before, after).ifPresent(notes::add);
+    List<String> testChanges =
+        new TestChanges(before, after, ignoredParameters, scenarios, changes)
+            .among(more.unreached(), less.unreached());
+    SetupDifferences.ofTest(before, after, testChanges).ifPresent(notes::add);
 
     double minMillis = settings.minDifferenceMicros() / 1e3;
     if (changes.stream()
@@ -274,6 +279,7 @@ public final class RunComparer {
                 .flatMap(List::stream)
                 .toList())
         .notes(notes)
+        .testChanges(testChanges)
         .build();
   }
 
@@ -308,7 +314,7 @@ public final class RunComparer {
 
   private static boolean measuresSpeed(Change change) {
     return switch (change.kind()) {
-      case LATENCY, GROWTH, THROUGHPUT -> true;
+      case LATENCY, GROWTH, THROUGHPUT, DISTRIBUTION -> true;
       case ERRORS, CHECK -> false;
     };
   }
@@ -372,6 +378,7 @@ public final class RunComparer {
         .unjudged(List.of())
         .warnings(List.of())
         .notes(List.of())
+        .testChanges(List.of())
         .build();
   }
 }

@@ -11,6 +11,7 @@ import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.WorkloadResult;
+import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.StatsData;
 import java.time.Duration;
 import java.util.HashMap;
@@ -32,7 +33,7 @@ final class RunSamples {
   static final double SURE = 3;
 
   /** The maximum number of time spans for estimating the variance. */
-  private static final int MAX_PIECES = 21;
+  static final int MAX_PIECES = 21;
 
   /** Arrival rates that differ by no more than this share allow throughputs to be compared. */
   private static final double SAME_RATE = 0.01;
@@ -67,7 +68,7 @@ final class RunSamples {
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
-  /** Returns a key for each name of a scenario's steps. Phases never affect the outcome. */
+  /** Returns a key for each name of a scenario's requests and groups. */
   List<Selector> steps(String scenario) {
     return Stream.of(report.measured(), report.warmUp())
         .flatMap(run -> Subjects.stepNames(run.scenario(scenario)))
@@ -149,6 +150,19 @@ final class RunSamples {
     // A stored distribution is packed, and a comparison reads it hundreds of times.
     Distribution unpacked = new DistributionBuilder().add(measured(key).timesMicros()).build();
     return new LatencySample(unpacked, pieces(key), measured(key).failed(), delay(percent), 1);
+  }
+
+  /**
+   * Returns a custom distribution for evaluating a percentile, as if its unit were the millisecond.
+   * Lag is subtracted only if it is.
+   */
+  LatencySample values(String name, double percent, boolean isMillis) {
+    Distribution scaled =
+        report.distributions().get(name) instanceof CustomValuesData values
+            ? new DistributionBuilder().add(values.scaled()).build()
+            : Distribution.EMPTY;
+    return new LatencySample(
+        scaled, List.of(), 0, isMillis ? delay(percent) : 0, 1e3 / CustomValuesData.SCALE, true);
   }
 
   /** Returns a percentile of the successes; NaN if there are none. */

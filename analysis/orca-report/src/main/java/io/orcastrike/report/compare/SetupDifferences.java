@@ -3,7 +3,6 @@ package io.orcastrike.report.compare;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison.Difference;
 import io.orcastrike.report.internal.format.SelectionWords;
-import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.report.internal.history.RunLoad;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.ProbeResult;
@@ -17,16 +16,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Finds the differences in the setup of two runs. */
 final class SetupDifferences {
   private static final int MAX_FILES = 20;
   private static final int DIGITS = 12;
   private static final int MAX_EDITS = 8;
-
-  /** A step with no more calls may be missing from another run of the same test by chance. */
-  private static final int MIN_CALLS = 10;
 
   private SetupDifferences() {}
 
@@ -37,7 +32,7 @@ final class SetupDifferences {
         && parameters(before, ignored).equals(parameters(after, ignored));
   }
 
-  private static Map<String, String> parameters(RunReport run, Set<String> ignored) {
+  static Map<String, String> parameters(RunReport run, Set<String> ignored) {
     return RunLoad.of(run, ignored).parameters();
   }
 
@@ -94,13 +89,11 @@ final class SetupDifferences {
   }
 
   /** Returns a sentence on how the test itself has changed, if it has. */
-  static Optional<String> ofTest(RunReport before, RunReport after) {
+  static Optional<String> ofTest(RunReport before, RunReport after, List<String> testChanges) {
     List<Difference> files = new ArrayList<>();
     addEach(files, "", digests(before.info().lock()), digests(after.info().lock()));
-    int minCalls = files.isEmpty() ? MIN_CALLS : 0;
     List<String> edits = new ArrayList<>(OfferedLoad.rises(before, after));
-    onlyIn(after, before, minCalls).forEach(part -> edits.add(part + " is new"));
-    onlyIn(before, after, minCalls).forEach(part -> edits.add(part + " is gone"));
+    edits.addAll(testChanges);
     files.forEach(file -> edits.add(file.what() + " differs"));
     String listed = edits.stream().limit(MAX_EDITS).collect(Collectors.joining("; "));
     String more =
@@ -108,25 +101,6 @@ final class SetupDifferences {
     return edits.isEmpty()
         ? Optional.empty()
         : Optional.of("The test has changed: %s%s.".formatted(listed, more));
-  }
-
-  /** Names the scenarios and steps of one run that the other does not have. */
-  private static Stream<String> onlyIn(RunReport one, RunReport other, int minCalls) {
-    RunSamples its = new RunSamples(one);
-    RunSamples others = new RunSamples(other);
-    // Iterations that fail never reach their later steps.
-    return RunSamples.scenarios(one).stream()
-        .filter(scenario -> !(others.errors(Subjects.iterations(scenario)).value() > 0.5))
-        .flatMap(
-            scenario ->
-                Stream.concat(
-                    Stream.of(Subjects.iterations(scenario)), its.steps(scenario).stream()))
-        .filter(key -> others.total(key) == 0 && its.total(key) > minCalls)
-        .map(
-            key ->
-                key.step().isEmpty()
-                    ? "scenario " + key.scenario().orElseThrow()
-                    : "step " + Subjects.name(key));
   }
 
   private static void add(List<Difference> to, String what, String before, String after) {
@@ -172,7 +146,7 @@ final class SetupDifferences {
     return String.join(", ", new TreeSet<>(report.workloads().keySet()));
   }
 
-  static List<String> probes(RunReport report) {
+  private static List<String> probes(RunReport report) {
     return report.probes().stream().map(ProbeResult::type).sorted().toList();
   }
 }

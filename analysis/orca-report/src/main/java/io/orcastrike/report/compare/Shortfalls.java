@@ -10,6 +10,7 @@ import io.orcastrike.result.Stats;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,6 +45,7 @@ final class Shortfalls {
   private final List<String> reasons = new ArrayList<>();
   private final Set<String> lessLoaded = new HashSet<>();
   private final Set<String> withRarerSteps = new HashSet<>();
+  private final Set<Selector> unreached = new LinkedHashSet<>();
   private final double significance;
 
   Shortfalls(RunReport before, RunReport after, Set<String> ignoredParameters) {
@@ -85,6 +87,11 @@ final class Shortfalls {
     return withRarerSteps.contains(scenario);
   }
 
+  /** Returns the scenarios and requests that the later run never reached, and not by chance. */
+  List<Selector> unreached() {
+    return List.copyOf(unreached);
+  }
+
   private boolean addLoad(String workload) {
     if (!after.workloads().containsKey(workload)) {
       return reasons.add("workload %s is missing".formatted(workload));
@@ -120,6 +127,9 @@ final class Shortfalls {
               if (!shares.isEmpty() && now <= MAX_REACH * earlier) {
                 addRarer("scenario " + scenario, earlier, now, ITERATIONS);
                 lessLoaded.add(scenario);
+                if (is.total(Subjects.iterations(scenario)) == 0 && now == 0) {
+                  unreached.add(Subjects.iterations(scenario));
+                }
               }
             });
   }
@@ -142,6 +152,9 @@ final class Shortfalls {
             burst(step));
     if (isRarer) {
       withRarerSteps.add(scenario);
+      if (is.total(step) == 0 && was.measured(step).kind() == Stats.Kind.REQUEST) {
+        unreached.add(step);
+      }
     }
   }
 

@@ -58,6 +58,7 @@ public final class Comparisons {
         List.of(),
         List.of(),
         List.of(),
+        List.of(),
         1,
         1,
         List.of(new Comparison.Difference("parameter rate", "10", "20")),

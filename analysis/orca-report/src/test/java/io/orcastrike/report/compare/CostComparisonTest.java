@@ -11,6 +11,7 @@ import io.orcastrike.report.internal.answer.Regression;
 import io.orcastrike.report.internal.file.SummaryMarkdown;
 import io.orcastrike.report.internal.html.ReportPage;
 import io.orcastrike.result.CostResult;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunReport;
@@ -23,9 +24,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -295,8 +298,59 @@ class CostComparisonTest {
         .containsExactly("SQL statements per iteration rose from 1.16 to 1.24");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "databaseBlocks, Postgres, Postgres Jvm Prometheus, true",
+    "databaseStatements, Jvm Postgres, Postgres, true",
+    "sqlStatements, Prometheus, Prometheus Jvm, true",
+    "allocatedBytes, Jvm, Jvm Postgres, true",
+    "orders_total, Prometheus, Prometheus Jvm Own, true",
+    "orders, Own, Own Jvm, true",
+    "databaseStatements, Postgres, Postgres Postgres, false",
+    "allocatedBytes, Jvm, Jvm Jvm, false",
+    "process_cpu_seconds_total, Prometheus, Prometheus Jvm, false"
+  })
+  void comparesACostWhoseSourceBothRunsHad(
+      String name, String earlier, String later, boolean isCompared) {
+    Comparison comparison =
+        judged(List.of(watched(earlier, cost(name, 0))), watched(later, cost(name, 8)));
+
+    assertThat(comparison.outcome()).isEqualTo(isCompared ? Outcome.WORSE : Outcome.NOISE);
+    assertThat(comparison.unjudged()).hasSize(isCompared ? 0 : 1);
+  }
+
   @Test
-  void comparesCostsOnlyWithSameProbes() {
+  void namesTheCostsOfAProbeThatOnlyOneRunHad() {
+    RunReport database = watched("Postgres", cost("databaseStatements", 2));
+    RunReport both = watched("Postgres Prometheus", cost("databaseStatements", 2), sql(2));
+
+    assertThat(List.of(judged(List.of(database), both), judged(List.of(both), database)))
+        .allSatisfy(
+            comparison ->
+                assertThat(comparison)
+                    .returns(Outcome.NOISE, Comparison::outcome)
+                    .returns(List.of("SQL statements"), Comparison::unjudged));
+    assertThat(judged(List.of(both, database), database).unjudged()).isEmpty();
+  }
+
+  @Test
+  void pointsToTheAddressesIfTheyMakeACostUnknown() {
+    OptionalDouble unknown = OptionalDouble.empty();
+    RunReport before = run(sql(4));
+    RunReport after =
+        RunReportData.toBuilder(
+                run(new CostResultData("sqlStatements", unknown, unknown, 0, List.of())))
+            .faults(List.of(new Fault.SeveralAddresses("http://shop/metrics")))
+            .build();
+
+    assertThat(TextSummary.of(before, after, judged(List.of(before), after)).brief())
+        .startsWith("NOT COMPARABLE")
+        .containsIgnoringWhitespaces("only one of several addresses", "Next If each IP address")
+        .doesNotContain("cut off");
+  }
+
+  @Test
+  void doesNotCountTheMemoryThatANewMetricsProbeCosts() {
     RunReport other =
         RunReportData.toBuilder(run(cost("allocatedBytes", 1))).probes(BOTH.subList(0, 1)).build();
     RunReport change = run(cost("allocatedBytes", 1000));
@@ -316,6 +370,13 @@ class CostComparisonTest {
 
   private static RunReport run(CostResult... costs) {
     return RunReportData.toBuilder(PLAIN).probes(BOTH).costs(List.of(costs)).build();
+  }
+
+  private static RunReport watched(String probes, CostResult... costs) {
+    return RunReportData.toBuilder(run(costs))
+        .probes(
+            Stream.of(probes.split(" ")).map(it -> new ProbeResult(it + "Probe", true)).toList())
+        .build();
   }
 
   private static RunReport atRate(int rate, CostResult cost) {

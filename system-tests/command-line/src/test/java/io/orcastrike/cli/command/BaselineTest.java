@@ -85,11 +85,11 @@ class BaselineTest {
   void namesNewStepAndSaysHowToAcceptIt() throws Exception {
     learn(run -> run.steps(1));
 
-    assertThat(check(run(4).steps(2).slower(3))).isEqualTo(99);
+    assertThat(check(run(4).steps(2).file("bb").slower(3))).isEqualTo(99);
     assertThat(folder.resolve("files/summary.md"))
         .content(UTF_8)
         .containsSubsequence(
-            "the label `accept-baseline`", "The test has changed: step", "step 1 is new");
+            "The test has changed: the request", "step 1", "is new", "the label `accept-baseline`");
   }
 
   @Test

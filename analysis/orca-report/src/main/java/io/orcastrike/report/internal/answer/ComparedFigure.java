@@ -32,7 +32,7 @@ public record ComparedFigure(
     String subject = Subjects.words(change.key(), among);
     String name =
         switch (change.kind()) {
-          case LATENCY, THROUGHPUT ->
+          case LATENCY, THROUGHPUT, DISTRIBUTION ->
               (change.figure().equals("p50") ? "median" : change.figure()) + " of " + subject;
           case ERRORS -> "error rate of " + subject;
           case CHECK -> "failures of %s in %s".formatted(change.figure(), subject);
@@ -41,6 +41,7 @@ public record ComparedFigure(
     DoubleFunction<String> format =
         switch (change.kind()) {
           case LATENCY -> Formats::timeOfMillis;
+          case DISTRIBUTION -> Formats::threeDigits;
           case THROUGHPUT -> rate -> Formats.threeDigits(rate) + "/s";
           case ERRORS, CHECK -> share -> Formats.number(100 * share) + "%";
           case GROWTH -> factor -> Formats.threeDigits(factor) + " times";

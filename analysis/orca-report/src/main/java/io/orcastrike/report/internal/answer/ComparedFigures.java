@@ -62,7 +62,8 @@ public final class ComparedFigures {
         comparison.narrowestChanges().stream()
             .filter(each -> each.figure().equals("p95"))
             .sorted(
-                Comparator.comparingDouble((Change each) -> -Math.abs(each.after() - each.before()))
+                Comparator.comparing(Change::kind) // differences in other units come last
+                    .thenComparingDouble(each -> -Math.abs(each.after() - each.before()))
                     .thenComparingDouble(each -> -each.after()));
     return changed.isEmpty() ? Stream.concat(named(p95), costs()).toList() : changed;
   }

@@ -7,8 +7,10 @@ import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.redirect.RedirectChanges;
 import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Deliveries;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.FaultWording;
 import io.orcastrike.result.internal.wording.NextSteps;
 import io.orcastrike.result.internal.wording.Texts;
 import java.util.ArrayList;
@@ -206,7 +208,10 @@ public final class ComparisonAnswer {
     }
     if (outcome == Outcome.NOT_COMPARABLE) {
       return Optional.of(
-          NextSteps.say("compare complete runs of the same test, with the same load and options"));
+          NextSteps.say(
+              adviceOnAddresses()
+                  .orElse(
+                      "compare complete runs of the same test, with the same load and options")));
     }
     boolean passes = after.verdict() == Verdict.PASSED;
     if (outcome == Outcome.WORSE) {
@@ -220,9 +225,18 @@ public final class ComparisonAnswer {
         : Optional.empty();
   }
 
-  /** Tells whether the next step is against a cause of the regression that was measured. */
+  /** Says how to make the costs known that a probe of the later run could not add up. */
+  private Optional<String> adviceOnAddresses() {
+    return after.faults(Fault.SeveralAddresses.class).stream()
+        .findFirst()
+        .flatMap(fault -> FaultWording.ALONE.sentence(fault).advice());
+  }
+
+  /** Tells whether the next step is against a measured cause of the outcome. */
   boolean hasRemedy() {
-    return outcome == Outcome.WORSE && new Regression(after, comparison).remedy().isPresent();
+    return outcome == Outcome.WORSE
+        ? new Regression(after, comparison).remedy().isPresent()
+        : outcome == Outcome.NOT_COMPARABLE && adviceOnAddresses().isPresent();
   }
 
   /** Returns the small print: which runs were compared, and what may have been missed. */

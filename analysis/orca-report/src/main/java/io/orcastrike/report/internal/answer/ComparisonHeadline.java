@@ -68,7 +68,10 @@ record ComparisonHeadline(
     if (endsElsewhere) {
       return "requests end at other pages than before";
     }
-    return decidingClause().or(this::brokenLimit).orElse("no figure clearly changed");
+    boolean mayBeTheTest =
+        comparison.outcome() == Outcome.WORSE && !comparison.testChanges().isEmpty();
+    return decidingClause().or(this::brokenLimit).orElse("no figure clearly changed")
+        + (mayBeTheTest ? " after a change of the test" : "");
   }
 
   private Optional<String> decidingClause() {

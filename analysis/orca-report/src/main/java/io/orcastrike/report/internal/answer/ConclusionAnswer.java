@@ -52,7 +52,11 @@ public record ConclusionAnswer(Conclusion run) {
       return answer.next();
     }
     boolean hasRemedy = comparison().filter(ComparisonAnswer::hasRemedy).isPresent();
-    boolean isOnlyStep = !hasRemedy && result.comparison().orElseThrow().outcome() == Outcome.WORSE;
+    Comparison changes = result.comparison().orElseThrow();
+    if (!hasRemedy && !changes.testChanges().isEmpty()) {
+      return steps.accept("if the change of the test is intended, accept this run");
+    }
+    boolean isOnlyStep = !hasRemedy && changes.outcome() == Outcome.WORSE;
     List<Line> accept =
         steps.accept(
             isOnlyStep

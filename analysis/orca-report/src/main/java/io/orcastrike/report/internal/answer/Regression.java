@@ -15,6 +15,7 @@ import io.orcastrike.result.internal.wording.FaultWording;
 import io.orcastrike.result.internal.wording.NextSteps;
 import io.orcastrike.result.internal.wording.Remedies;
 import io.orcastrike.result.internal.wording.Symptoms;
+import io.orcastrike.result.internal.wording.Texts;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,9 +24,18 @@ import java.util.stream.Stream;
 public record Regression(RunReport after, Comparison comparison) {
   private static final int MAX_QUOTE = 200;
 
-  /** Returns the methods and statements that grew, and then what the later run found. */
+  /**
+   * Returns how the test changed, the methods and statements that grew, and then what the later run
+   * found.
+   */
   List<Line> cause() {
-    List<Line> grown = grown(comparison).stream().map(Line::sentence).toList();
+    Stream<String> ofTest =
+        hasTestChanged()
+            ? Stream.of(
+                "the test has changed: " + String.join("; ", Texts.few(comparison.testChanges())))
+            : Stream.empty();
+    List<Line> grown =
+        Stream.concat(ofTest, grown(comparison).stream()).map(Line::sentence).toList();
     boolean saysMore = !Remedies.causes(after).isEmpty() || isWorse(Change.Kind.ERRORS);
     return grown.isEmpty() || saysMore
         ? Stream.concat(grown.stream(), found().stream()).toList()
@@ -82,14 +92,36 @@ public record Regression(RunReport after, Comparison comparison) {
 
   /** Returns the step against a cause that was measured, if one was. */
   Optional<List<Line>> remedy() {
+    if (hasTestChanged() && !readsMorePerCall()) {
+      return Optional.empty();
+    }
     if (!grown(comparison).isEmpty()) {
       return Optional.of(NextSteps.say("look at what changed in the code that the cause names"));
     }
     return isSlower() ? Remedies.of(Remedies.causes(after)) : Optional.empty();
   }
 
+  /** Tells whether the test has gained or lost a request, and so asks for other work. */
+  boolean hasTestChanged() {
+    return !comparison.testChanges().isEmpty();
+  }
+
+  /** Other requests do not explain why a statement that both runs have has become heavier. */
+  private boolean readsMorePerCall() {
+    return !comparison.heavierStatements().isEmpty()
+        || comparison.costs().stream()
+            .filter(cost -> cost.outcome() == Outcome.WORSE)
+            .flatMap(cost -> cost.statements().stream())
+            .anyMatch(each -> each.kind() == StatementChange.Kind.MORE_BLOCKS);
+  }
+
   /** Returns the step that finds the cause. */
   List<Line> investigation() {
+    if (hasTestChanged()) {
+      return NextSteps.say(
+          "if the change of the test is intended, accept the later run as the one to compare with."
+              + " To judge the service, run the same test against both builds");
+    }
     NextSteps steps = new NextSteps(after.info());
     if (isSlower() && after.profiles().stream().anyMatch(each -> !each.stacks().isEmpty())) {
       return NextSteps.say("open the flame graph in the later run's report");

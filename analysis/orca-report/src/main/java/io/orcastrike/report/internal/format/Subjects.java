@@ -54,7 +54,7 @@ public final class Subjects {
             .anyMatch(
                 other ->
                     other.step().equals(part.step()) && !other.scenario().equals(part.scenario()));
-    String suffix = isAmbiguous ? " in " + scenario : "";
+    String suffix = isAmbiguous && part.scenario().isPresent() ? " in " + scenario : "";
     if (part.step().isPresent()) {
       return FaultWording.quote(part.step().get()) + suffix;
     }
