@@ -28,7 +28,7 @@ module io.orcastrike.core {
   exports io.orcastrike.core.internal.debug to
       io.orcastrike.testkit;
   exports io.orcastrike.core.internal.export to
-      io.orcastrike.micrometer, io.orcastrike.otlp;
+      io.orcastrike.elasticsearch, io.orcastrike.micrometer, io.orcastrike.otlp;
   exports io.orcastrike.core.internal.load to
       io.orcastrike.report, io.orcastrike.testkit;
   exports io.orcastrike.core.internal.loader to

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends results to Elasticsearch during a run; see docs/guides/elasticsearch.md. Document ids are
@@ -26,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Use one sink per run. Any thread may call {@link #delivery}.
  */
 public final class ElasticsearchSink implements IntervalSink {
+  private static final Logger LOG = LoggerFactory.getLogger(ElasticsearchSink.class);
+
   /** A sink that starts this long after the load is assumed to be replaying the run. */
   private static final Duration LATE = Duration.ofSeconds(60);
 
@@ -121,8 +125,13 @@ public final class ElasticsearchSink implements IntervalSink {
   public void concluded(RunOutcome outcome) throws InterruptedException {
     if (outbox != null) {
       RunDocuments run = new RunDocuments(outcome.report().info(), settings.streams);
+      outbox.add(List.of(new SummaryDocuments(run, outcome.report()).concluded(outcome)));
       outbox.add(List.of(new EventDocuments(run).concluded(outcome)));
+      boolean wasComplete = delivery().complete();
       outbox.send();
+      if (wasComplete && !delivery().complete()) {
+        LOG.warn("{}", delivery().description()); // too late for the run's own warnings
+      }
     }
   }
 

@@ -1,5 +1,6 @@
 package io.orcastrike.elasticsearch;
 
+import io.orcastrike.core.internal.export.CommonMetrics;
 import io.orcastrike.elasticsearch.DataStreams.Dataset;
 import io.orcastrike.elasticsearch.internal.Datasets;
 import io.orcastrike.elasticsearch.internal.Fields;
@@ -14,7 +15,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -64,6 +64,7 @@ final class EventDocuments {
     Instant at = run.info().startedAt().plus(outcome.report().elapsed());
     DocumentBuilder body =
         begin("run-concluded", outcome.passed() ? "info" : "warn", message, at)
+            .put(Fields.VERDICT, CommonMetrics.word(outcome))
             .put(Fields.EXIT_CODE, outcome.exitCode());
     return run.end(Dataset.EVENT, body, "run-concluded");
   }
@@ -133,13 +134,9 @@ final class EventDocuments {
   }
 
   private Document end(RunReport report) {
-    String message =
-        "run %s ended: %s".formatted(run.info().runId(), report.loadAnswer().firstLine());
+    String message = "run %s ended".formatted(run.info().runId());
     Instant at = run.info().startedAt().plus(report.elapsed());
-    DocumentBuilder body =
-        begin("run-ended", "info", message, at)
-            .put(Fields.VERDICT, report.verdict().name().toLowerCase(Locale.ROOT));
-    return run.end(Dataset.EVENT, body, "run-ended");
+    return run.end(Dataset.EVENT, begin("run-ended", "info", message, at), "run-ended");
   }
 
   private DocumentBuilder begin(String action, String level, String message, long second) {

@@ -1,5 +1,6 @@
 package io.orcastrike.elasticsearch;
 
+import io.orcastrike.core.internal.export.CommonMetrics;
 import io.orcastrike.elasticsearch.DataStreams.Dataset;
 import io.orcastrike.elasticsearch.internal.Datasets;
 import io.orcastrike.elasticsearch.internal.Fields;
@@ -10,6 +11,7 @@ import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.IterationTotals;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
@@ -18,10 +20,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** Creates the documents for a run's final results. */
+/**
+ * Creates the documents for a run's final results.
+ *
+ * <p>A stored document never changes, and the outcome depends on whether the figures were stored.
+ * So all figures are sent without a verdict, and the run's totals once more with its outcome.
+ */
 final class SummaryDocuments {
   private final RunDocuments run;
   private final RunReport report;
@@ -33,9 +38,10 @@ final class SummaryDocuments {
     this.at = run.info().startedAt().plus(report.elapsed());
   }
 
+  /** Returns all figures. */
   List<Document> all() {
     List<Document> all = new ArrayList<>();
-    all.add(whole());
+    all.add(run.end(Dataset.SUMMARY, whole(Datasets.SUMMARY_OF_LOAD), "load"));
     report.measured().children().forEach(scenario -> all.add(of(scenario)));
     all.addAll(
         new SeriesDocuments(run, Dataset.SUMMARY, begin(Datasets.SUMMARY_OF_SERIES), "series")
@@ -50,39 +56,47 @@ final class SummaryDocuments {
     return all;
   }
 
-  private DocumentBuilder begin(String kind) {
-    return run.begin(Dataset.SUMMARY, at)
-        .put(Fields.SUMMARY_KIND, kind)
-        .put(Fields.VERDICT, report.verdict().name().toLowerCase(Locale.ROOT));
+  /** Returns the document that stands for the run in the dashboards. */
+  Document concluded(RunOutcome outcome) {
+    String verdict = CommonMetrics.word(outcome);
+    List<String> reasons = new ArrayList<>();
+    if (!verdict.equals(CommonMetrics.word(report.verdict()))) {
+      reasons.add(outcome.answer().headline());
+    }
+    reasons.addAll(report.reasons());
+    reasons.addAll(report.warnings());
+    DocumentBuilder body =
+        whole(Datasets.SUMMARY_OF_RUN)
+            .put(Fields.VERDICT, verdict)
+            .put(Fields.REASONS, String.join("; ", reasons));
+    return run.end(Dataset.SUMMARY, body, "run");
   }
 
-  private Document whole() {
+  private DocumentBuilder begin(String kind) {
+    return run.begin(Dataset.SUMMARY, at).put(Fields.SUMMARY_KIND, kind);
+  }
+
+  private DocumentBuilder whole(String kind) {
     IterationTotals totals = report.iterationTotals();
-    DocumentBuilder body =
-        putRequests(begin(Datasets.SUMMARY_OF_RUN), report.measured())
-            .put(
-                Fields.REASONS,
-                Stream.concat(report.reasons().stream(), report.warnings().stream())
-                    .collect(Collectors.joining("; ")))
-            .put(Fields.COMPLETE, report.hasAllData())
-            .put(Fields.DURATION_S, report.elapsed().toNanos() / 1e9)
-            .put(Fields.SEED, Long.toString(report.info().seed()))
-            .put(Fields.SCALE, report.info().scale())
-            .put(Fields.NOTE, report.info().note())
-            .put(Fields.ITERATIONS_PLANNED, totals.planned())
-            .put(Fields.ITERATIONS_STARTED, totals.started())
-            .put(Fields.ITERATIONS_SUCCEEDED, totals.succeeded())
-            .put(Fields.ITERATIONS_FAILED, totals.failed())
-            .put(Fields.ITERATIONS_INTERRUPTED, totals.interrupted())
-            .put(Fields.ITERATIONS_DROPPED, totals.dropped().total())
-            .put(Fields.ITERATIONS_NOT_REACHED, totals.notReached())
-            .put(Fields.ITERATIONS_UNDELIVERED, totals.undelivered())
-            .put(Fields.DRONES_TEAM, report.drones().size())
-            .put(Fields.DRONES_LOST, report.losses().size())
-            .put(Fields.THRESHOLDS_PASSED, thresholds(true))
-            .put(Fields.THRESHOLDS_FAILED, thresholds(false))
-            .putFigures(Fields.LAG, lag());
-    return run.end(Dataset.SUMMARY, body, "run");
+    return putRequests(begin(kind), report.measured())
+        .put(Fields.COMPLETE, report.hasAllData())
+        .put(Fields.DURATION_S, report.elapsed().toNanos() / 1e9)
+        .put(Fields.SEED, Long.toString(report.info().seed()))
+        .put(Fields.SCALE, report.info().scale())
+        .put(Fields.NOTE, report.info().note())
+        .put(Fields.ITERATIONS_PLANNED, totals.planned())
+        .put(Fields.ITERATIONS_STARTED, totals.started())
+        .put(Fields.ITERATIONS_SUCCEEDED, totals.succeeded())
+        .put(Fields.ITERATIONS_FAILED, totals.failed())
+        .put(Fields.ITERATIONS_INTERRUPTED, totals.interrupted())
+        .put(Fields.ITERATIONS_DROPPED, totals.dropped().total())
+        .put(Fields.ITERATIONS_NOT_REACHED, totals.notReached())
+        .put(Fields.ITERATIONS_UNDELIVERED, totals.undelivered())
+        .put(Fields.DRONES_TEAM, report.drones().size())
+        .put(Fields.DRONES_LOST, report.losses().size())
+        .put(Fields.THRESHOLDS_PASSED, thresholds(true))
+        .put(Fields.THRESHOLDS_FAILED, thresholds(false))
+        .putFigures(Fields.LAG, lag());
   }
 
   private long thresholds(boolean passed) {

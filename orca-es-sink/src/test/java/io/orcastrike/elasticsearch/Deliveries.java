@@ -134,6 +134,7 @@ final class Deliveries {
       }
       sink.progressed(SampleReports.progress(report, 20));
       sink.ended(report);
+      sink.concluded(report.outcome(io.orcastrike.result.Deliveries.NONE));
     }
   }
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.orcastrike.elasticsearch.internal.Datasets;
 import io.orcastrike.elasticsearch.internal.Fields;
+import io.orcastrike.fixtures.Outcomes;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.ConnectionResultData;
@@ -153,7 +154,8 @@ class DocumentFieldsTest {
     documents.add(events.started());
     documents.addAll(events.since(SampleReports.progress(report, 20)));
     documents.addAll(events.ended(report));
-    documents.add(events.concluded(report.outcome(io.orcastrike.result.Deliveries.NONE)));
+    documents.add(events.concluded(Outcomes.worse(report)));
+    documents.add(new SummaryDocuments(run, report).concluded(Outcomes.worse(report)));
     documents.addAll(new SummaryDocuments(run, report).all());
     report.targetSeries().forEach(series -> documents.addAll(TargetDocuments.of(run, series)));
     return documents.stream().map(DocumentFieldsTest::json).toList();

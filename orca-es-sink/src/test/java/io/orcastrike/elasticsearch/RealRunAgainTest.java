@@ -40,8 +40,7 @@ class RealRunAgainTest {
     assertThat(again.delivery().complete()).isTrue();
     int all = before.values().stream().mapToInt(size -> size).sum();
     assertThat(again.delivery().text())
-        .isEqualTo(
-            "%1$s documents (%1$s already indexed)".formatted(all - 1)); // without the outcome
+        .isEqualTo("%1$s documents (%1$s already indexed)".formatted(all));
   }
 
   @Test

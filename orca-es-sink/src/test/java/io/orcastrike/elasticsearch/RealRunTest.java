@@ -54,8 +54,8 @@ class RealRunTest {
     int all =
         new DataStreams(namespace)
             .all().stream().mapToInt(name -> api.documents(name).size()).sum();
-    // The outcome is sent after the delivery was counted.
-    assertThat(delivery.text()).isEqualTo((all - 1) + " documents");
+    // The two documents with the outcome are sent after the delivery was counted.
+    assertThat(delivery.text()).isEqualTo((all - 2) + " documents");
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.orcastrike.core.internal.export.CommonMetrics;
 import io.orcastrike.core.internal.loader.MinimumVersion;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.spi.ResultSink;
@@ -91,6 +92,13 @@ public final class MicrometerSink implements ResultSink {
     clearOtherThresholds(last, report.thresholds());
     MeterUpdater.of(last, report);
     last.checkLimit();
+  }
+
+  @Override
+  public void concluded(RunOutcome outcome) {
+    if (meters != null) {
+      CommonMetrics.write(outcome, new MeterWriter(meters));
+    }
   }
 
   /** A default threshold is listed only while it fails, but a gauge keeps its last value. */

@@ -8,7 +8,9 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.orcastrike.core.internal.export.CommonMetrics;
+import io.orcastrike.fixtures.Outcomes;
 import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.Fault;
@@ -122,6 +124,23 @@ class MicrometerSinkTest extends ResultSinkContract {
     assertThat(count("orca.custom.share", Tags.of("outcome", "miss"))).isEqualTo(250);
     assertThat(gauge("orca.custom.distribution.mean", Tags.of("name", "shop-score")))
         .isEqualTo(0.625);
+  }
+
+  @Test
+  void hasOnlyTheOutcomeOfTheLatestRunAsItsVerdict() {
+    RunReport report = SampleReports.passed();
+    MicrometerSink earlier = MicrometerSink.to(registry);
+    earlier.ended(report);
+    earlier.concluded(report.outcome(Deliveries.NONE));
+
+    MicrometerSink sink = MicrometerSink.to(registry);
+    sink.ended(report);
+    assertThat(registry.find("orca.verdict").gauges()).isEmpty();
+    sink.concluded(Outcomes.worse(report));
+
+    assertThat(registry.find("orca.verdict").gauges())
+        .map(gauge -> gauge.getId().getTag("verdict"))
+        .containsExactly("worse");
   }
 
   @Test
@@ -273,6 +292,7 @@ class MicrometerSinkTest extends ResultSinkContract {
     for (int run = 0; run < 3; run++) {
       MicrometerSink sink = MicrometerSink.to(registry);
       sink.ended(SampleReports.passed());
+      sink.concluded(SampleReports.passed().outcome(Deliveries.NONE));
       sink.close();
     }
     int meters = registry.getMeters().size();

@@ -7,6 +7,7 @@ import io.orcastrike.core.internal.export.CommonMetrics;
 import io.orcastrike.core.internal.loader.MinimumVersion;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
@@ -157,20 +158,39 @@ public final class OtlpSink implements ResultSink {
    */
   @Override
   public void ended(RunReport report) throws IOException, InterruptedException {
+    boolean isContiguous = wasAccepted();
     // Pushes go on after the load has ended, and receivers need the final points to be the latest.
-    Duration time = Collections.max(List.of(report.elapsed(), lastAttempt.plusSeconds(1)));
-    MetricSet metrics = newPush(report.info(), time);
+    lastAttempt = Collections.max(List.of(report.elapsed(), lastAttempt.plusSeconds(1)));
+    MetricSet metrics = newPush(report.info(), lastAttempt);
     RunMetrics.write(report, metrics);
-    collector.send(metrics.toList(wasAccepted()));
+    collector.send(metrics.toList(isContiguous));
+    accepted = metrics.totals();
+  }
+
+  /**
+   * Pushes the verdict, unless the collector has just failed to accept the final metrics.
+   *
+   * @throws IOException if the collector did not accept it in time
+   */
+  @Override
+  public void concluded(RunOutcome outcome) throws IOException, InterruptedException {
+    if (wasAccepted()) {
+      MetricSet metrics = emptyPush(outcome.report().info(), lastAttempt);
+      CommonMetrics.write(outcome, metrics);
+      collector.within(PERIOD).send(metrics.toList(true));
+    }
   }
 
   private boolean wasAccepted() {
     return accepted.elapsed().equals(lastAttempt);
   }
 
+  private MetricSet emptyPush(RunInfo run, Duration time) {
+    return new MetricSet(run, RunMetrics.resource(run, attributes), time, accepted, delta);
+  }
+
   private MetricSet newPush(RunInfo run, Duration time) {
-    MetricSet metrics =
-        new MetricSet(run, RunMetrics.resource(run, attributes), time, accepted, delta);
+    MetricSet metrics = emptyPush(run, time);
     // A default threshold is listed only while it fails, but a receiver keeps its last state.
     pushedThresholds.forEach(expression -> CommonMetrics.clearThreshold(expression, metrics));
     return metrics;
@@ -238,7 +258,7 @@ public final class OtlpSink implements ResultSink {
 
     /**
      * Sets how long a push may take, including retries; 10 s by default. Zero, and anything above
-     * 45 s, means 45 s. Only the final push gets more than 10 s.
+     * 45 s, means 45 s. Only the final metrics get more than 10 s.
      *
      * @throws IllegalArgumentException if it is negative
      */

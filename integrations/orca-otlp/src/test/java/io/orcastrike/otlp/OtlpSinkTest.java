@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.opentelemetry.proto.metrics.v1.ExponentialHistogramDataPoint;
+import io.orcastrike.fixtures.Outcomes;
 import io.orcastrike.fixtures.OutputOnFailure;
 import io.orcastrike.otlp.FakeCollector.Request;
 import io.orcastrike.result.CheckResult;
@@ -74,10 +75,10 @@ class OtlpSinkTest extends ResultSinkContract {
 
   @Override
   protected void assertReported(RunReport report) {
-    Request request = collector.last();
-    assertThat(request.resource()).containsEntry("orca.run.id", report.info().runId());
-    assertThat(request.values("orca.verdict", Map.of("verdict", word(report.verdict()))))
+    assertThat(collector.last().values("orca.verdict", Map.of("verdict", word(report.verdict()))))
         .containsExactly(1.0);
+    Request request = collector.requests.get(collector.requests.size() - 2);
+    assertThat(request.resource()).containsEntry("orca.run.id", report.info().runId());
     assertThat(request.values("orca.iterations.started", Map.of()))
         .containsExactly((double) report.iterationTotals().started());
     long steps =
@@ -118,6 +119,32 @@ class OtlpSinkTest extends ResultSinkContract {
         .extracting(point -> Request.map(point.getAttributesList()))
         .hasSize(5)
         .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void pushesOnlyTheOutcomeAsTheVerdict() throws Exception {
+    try (ResultSink sink = sink()) {
+      sink.started(REPORT.info());
+      sink.progressed(SampleReports.progress(REPORT, 10));
+      sink.ended(REPORT);
+      sink.concluded(Outcomes.worse(REPORT));
+    }
+
+    assertThat(collector.requests)
+        .flatMap(request -> request.points("orca.verdict", Map.of()))
+        .map(point -> Request.map(point.getAttributesList()).get("verdict"))
+        .containsExactly("worse");
+    assertThat(collector.last().metrics().getScopeMetrics(0).getMetricsCount()).isOne();
+  }
+
+  @Test
+  void waitsNoSecondTimeForACollectorThatFailedAtTheEnd() throws Exception {
+    try (ResultSink sink = brokenSink()) {
+      assertThatThrownBy(() -> sink.ended(REPORT)).isInstanceOf(IOException.class);
+      sink.concluded(Outcomes.worse(REPORT));
+    }
+
+    assertThat(collector.requests).hasSize(1);
   }
 
   @Test

@@ -26,7 +26,10 @@ public final class Datasets {
   /** Logs: what happened, and errors. */
   public static final String EVENT = "orca.event";
 
-  /** {@link Fields#SUMMARY_KIND} of the one document about the run. */
+  /** {@link Fields#SUMMARY_KIND} of the run's totals, before it has an outcome. */
+  public static final String SUMMARY_OF_LOAD = "load";
+
+  /** {@link Fields#SUMMARY_KIND} of the run's totals with its outcome. */
   public static final String SUMMARY_OF_RUN = "run";
 
   /** {@link Fields#SUMMARY_KIND} of all measured requests of a scenario. */

@@ -175,6 +175,7 @@ public final class Fields {
 
   public static final String SUMMARY_KIND = "orca.summary.kind";
 
+  /** The outcome of the whole run, such as passed, worse or not_completed. */
   public static final String VERDICT = "orca.verdict";
 
   /** The reasons for the verdict, and then the warnings. */

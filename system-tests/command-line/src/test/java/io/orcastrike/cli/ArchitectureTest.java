@@ -326,7 +326,8 @@ class ArchitectureTest {
     usesOnly(
         Module.ES_SINK.classes(),
         "elasticsearch api.internal result spi core.internal.net core.internal.text"
-            + " core.internal.bundle.SecretMask core.internal.loader.MinimumVersion",
+            + " core.internal.bundle.SecretMask core.internal.loader.MinimumVersion"
+            + " core.internal.export.CommonMetrics",
         "javax.net.ssl",
         "org.slf4j",
         "com.fasterxml.jackson",

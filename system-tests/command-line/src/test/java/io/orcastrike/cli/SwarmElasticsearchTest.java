@@ -112,7 +112,7 @@ class SwarmElasticsearchTest {
             String.format(
                 Locale.ROOT,
                 "%,d documents( \\(.* already indexed\\))?",
-                documents("killed") - 1)); // without the outcome
+                documents("killed") - 2)); // without the outcome
   }
 
   @Test

@@ -7,14 +7,17 @@ import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Progress;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.wording.ReportedFaults;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -22,6 +25,9 @@ import java.util.TreeMap;
 public final class CommonMetrics {
   private static final String ITERATION = "{iteration}";
   private static final String CONNECTION = "{connection}";
+
+  /** How a run that passed compares with its baseline. An alert must not take these for news. */
+  private static final Set<String> PASSES = Set.of("better", "no_clear_change");
 
   private final MetricWriter out;
 
@@ -43,10 +49,10 @@ public final class CommonMetrics {
     progress.distributions().forEach(metrics::distribution);
   }
 
-  /** Writes the metrics of a run that has ended. */
+  /** Writes the metrics of a run whose load has ended, and which has no outcome yet. */
   public static void write(RunReport report, MetricWriter out) {
     CommonMetrics metrics = new CommonMetrics(out);
-    metrics.outcome(report);
+    metrics.ended(report);
     metrics.totals(report.iterationTotals());
     out.gauge("users", Map.of(), 0);
     report.thresholds().forEach(metrics::threshold);
@@ -57,8 +63,12 @@ public final class CommonMetrics {
     report.connections().forEach(metrics::connections);
   }
 
-  private void outcome(RunReport report) {
-    out.gauge("verdict", Map.of("verdict", word(report.verdict())), 1);
+  /** Writes the verdict. It waits for the outcome, because a receiver forgets no earlier one. */
+  public static void write(RunOutcome outcome, MetricWriter out) {
+    out.gauge("verdict", Map.of("verdict", word(outcome)), 1);
+  }
+
+  private void ended(RunReport report) {
     out.gauge(
         "verdict.warnings",
         Map.of(),
@@ -189,6 +199,13 @@ public final class CommonMetrics {
     Map<String, String> all = new HashMap<>(attributes);
     all.put(name, value);
     return all;
+  }
+
+  /** Returns an outcome without its qualifier, such as {@code not_comparable}. */
+  public static String word(RunOutcome outcome) {
+    String word = outcome.answer().outcome().split(",", 2)[0];
+    word = word.toLowerCase(Locale.ROOT).replace(' ', '_');
+    return PASSES.contains(word) ? word(Verdict.PASSED) : word;
   }
 
   /** Returns a constant as the value of an attribute. */

@@ -9,9 +9,8 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.cli.terminal.Console;
 import io.orcastrike.micrometer.MicrometerSink;
-import io.orcastrike.result.Progress;
-import io.orcastrike.result.RunInfo;
-import io.orcastrike.result.RunReport;
+import io.orcastrike.result.RunOutcome;
+import io.orcastrike.spi.ForwardingSink;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -76,11 +75,9 @@ final class PrometheusEndpoint implements AutoCloseable {
   }
 
   /** Notes when the meters are final. */
-  private final class CompletionSink implements ResultSink {
-    private final ResultSink meters;
-
+  private final class CompletionSink extends ForwardingSink {
     CompletionSink(ResultSink meters) {
-      this.meters = meters;
+      super(meters);
     }
 
     @Override
@@ -89,27 +86,9 @@ final class PrometheusEndpoint implements AutoCloseable {
     }
 
     @Override
-    public void started(RunInfo info) throws Exception {
-      meters.started(info);
-    }
-
-    @Override
-    public void progressed(Progress progress) throws Exception {
-      meters.progressed(progress);
-    }
-
-    @Override
-    public void ended(RunReport report) throws Exception {
-      try {
-        meters.ended(report);
-      } finally {
-        isOver = true; // also if some meters were left out
-      }
-    }
-
-    @Override
-    public void close() throws Exception {
-      meters.close();
+    public void concluded(RunOutcome outcome) throws Exception {
+      super.concluded(outcome);
+      isOver = true;
     }
   }
 

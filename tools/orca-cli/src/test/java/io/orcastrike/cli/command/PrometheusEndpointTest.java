@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.orcastrike.cli.Sources;
 import io.orcastrike.cli.TestConsole;
 import io.orcastrike.fixtures.FreePort;
+import io.orcastrike.fixtures.Outcomes;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.testkit.SampleReports;
@@ -112,9 +113,11 @@ class PrometheusEndpointTest {
       sink.progressed(SampleReports.progress(report, 1));
       assertThat(get("metrics").body()).contains("orca_running").contains("} 1.0");
       sink.ended(report);
+      assertThat(get("metrics").body()).doesNotContain("orca_verdict{");
+      sink.concluded(Outcomes.worse(report));
       HttpResponse<String> end = get("metrics");
       assertThat(end.headers().firstValue("Content-Type").orElse("")).contains("version=0.0.4");
-      assertThat(end.body()).contains("verdict=\"failed\"} 1.0");
+      assertThat(end.body()).contains("verdict=\"worse\"} 1.0");
       assertThat(get("").statusCode()).isEqualTo(404);
     }
   }
