@@ -70,7 +70,7 @@ final class BulkSender {
   private List<Document> attempt(List<Document> documents) throws InterruptedException {
     List<Document> left = documents;
     try {
-      connection.requireTemplates();
+      connection.requireTemplates(counts::unchecked);
       left = known.without(documents);
       counts.known(documents.size() - left.size());
       return left.isEmpty() ? List.of() : sort(left, bulk(left));

@@ -2,6 +2,8 @@ package io.orcastrike.elasticsearch;
 
 import io.orcastrike.result.Delivery;
 import java.util.Locale;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the delivery of documents.
@@ -9,12 +11,15 @@ import java.util.Locale;
  * <p>Safe for use by many threads.
  */
 final class DeliveryTracker {
+  private static final Logger LOG = LoggerFactory.getLogger(DeliveryTracker.class);
+
   private long created;
   private long known;
   private long refused;
   private String refusal = "";
   private String trouble = "";
   private boolean ended;
+  private boolean isUnchecked;
 
   synchronized void created() {
     created++;
@@ -44,6 +49,16 @@ final class DeliveryTracker {
     return changed;
   }
 
+  /** Notes that the account may not check for the index templates, and warns of it once. */
+  synchronized void unchecked() {
+    if (!isUnchecked) {
+      LOG.warn(
+          "cannot check Elasticsearch for Orca's index templates (403): grant the cluster privilege"
+              + " monitor. Without orca es setup, results get the wrong mapping and no retention");
+    }
+    isUnchecked = true;
+  }
+
   /** Notes that there is nothing more to send. */
   synchronized void ended() {
     ended = true;
@@ -62,6 +77,9 @@ final class DeliveryTracker {
       text.append(", the rest pending: ").append(trouble);
     } else if (!ended) {
       text.append(", the rest pending");
+    }
+    if (isUnchecked) {
+      text.append("; the index templates were not checked (403)");
     }
     return new Delivery(sink, ended && refused == 0, text.toString());
   }

@@ -4,6 +4,8 @@ import co.elastic.clients.elasticsearch.ElasticsearchClient;
 import co.elastic.clients.elasticsearch._types.ElasticsearchException;
 import co.elastic.clients.json.jackson.JacksonJsonpMapper;
 import co.elastic.clients.transport.rest_client.RestClientTransport;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.orcastrike.elasticsearch.internal.TrustedCertificates;
 import java.io.IOException;
 import java.net.URI;
@@ -15,6 +17,9 @@ import org.apache.http.HttpResponseInterceptor;
 import org.apache.http.impl.nio.client.HttpAsyncClientBuilder;
 import org.apache.http.impl.nio.reactor.IOReactorConfig;
 import org.apache.http.message.BasicHeader;
+import org.apache.http.util.EntityUtils;
+import org.elasticsearch.client.Request;
+import org.elasticsearch.client.Response;
 import org.elasticsearch.client.RestClient;
 import org.elasticsearch.client.RestClientBuilder;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +34,7 @@ final class ElasticsearchConnection implements AutoCloseable {
 
   private final ElasticsearchClient client;
   private final RestClientTransport transport;
-  private boolean hasTemplates;
+  private boolean isChecked;
 
   private ElasticsearchConnection(RestClient rest) {
     this.transport = new RestClientTransport(rest, new JacksonJsonpMapper());
@@ -117,28 +122,52 @@ final class ElasticsearchConnection implements AutoCloseable {
     return client;
   }
 
-  /**
-   * Checks for the index templates, so that nothing is stored with wrong mappings, unless an
-   * earlier check succeeded. If the user may not read templates, they are assumed to exist.
-   *
-   * @throws IOException if the templates are missing, or the server does not answer
-   */
-  void requireTemplates() throws IOException {
-    if (hasTemplates) {
-      return;
-    }
+  /** Sends a request for which the oldest and the newest client have no method in common. */
+  JsonNode get(String path) throws IOException {
+    Response response = transport.restClient().performRequest(new Request("GET", path));
+    return new ObjectMapper().readTree(EntityUtils.toByteArray(response.getEntity()));
+  }
+
+  /** Like {@link #get}, for a request with a body. */
+  void put(String path, JsonNode body) throws IOException {
+    Request request = new Request("PUT", path);
+    request.setJsonEntity(body.toString());
+    transport.restClient().performRequest(request);
+  }
+
+  /** Tells whether the index templates are installed. */
+  boolean hasTemplates() throws IOException {
     try {
       // This template is installed last.
       client.indices().getIndexTemplate(request -> request.name(IndexTemplates.METRICS));
+      return true;
     } catch (ElasticsearchException e) {
-      if (e.status() == 404) {
+      if (e.status() != 404) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  /**
+   * Checks for the index templates, so that nothing is stored with wrong mappings, unless an
+   * earlier check succeeded.
+   *
+   * @param forbidden runs if the account may not read templates, which then are assumed to exist
+   * @throws IOException if the templates are missing, or the server does not answer
+   */
+  void requireTemplates(Runnable forbidden) throws IOException {
+    try {
+      if (!isChecked && !hasTemplates()) {
         throw new MissingTemplatesException();
       }
+    } catch (ElasticsearchException e) {
       if (e.status() != 403) {
         throw e;
       }
+      forbidden.run();
     }
-    hasTemplates = true;
+    isChecked = true;
   }
 
   @Override

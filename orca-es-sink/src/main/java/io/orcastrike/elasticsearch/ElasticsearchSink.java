@@ -62,7 +62,7 @@ public final class ElasticsearchSink implements IntervalSink {
   @Override
   public void check() throws IOException {
     try (ElasticsearchConnection asking = ElasticsearchConnection.to(settings.server)) {
-      asking.requireTemplates();
+      asking.requireTemplates(counts::unchecked);
     } catch (IOException | RuntimeException e) {
       throw ErrorExplainer.exception(settings.server, e);
     }

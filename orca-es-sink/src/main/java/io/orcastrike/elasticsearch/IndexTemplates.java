@@ -13,17 +13,16 @@ import java.util.TreeMap;
  * <p>They declare every field that a dashboard uses. Otherwise a field would exist only once a
  * document has had it, and until then Kibana would show an error instead of the panel.
  *
- * @param retention how long documents are kept, such as 90d
  * @param missing field types that the server does not support
  */
-record IndexTemplates(String retention, Set<String> missing) {
+record IndexTemplates(Set<String> missing) {
   static final String METRICS = "orca-metrics";
   static final String LOGS = "orca-logs";
 
   /** Elasticsearch's own templates for metrics and logs have 100. */
   private static final int PRIORITY = 500;
 
-  /** Returns the templates by their names. */
+  /** Returns the templates by their names, without a lifecycle. */
   Map<String, ObjectNode> all() {
     Map<String, ObjectNode> all = new TreeMap<>();
     all.put(METRICS, template("metrics-orca.*-*", metrics()));
@@ -39,7 +38,6 @@ record IndexTemplates(String retention, Set<String> missing) {
     root.putObject("data_stream");
     root.put("priority", PRIORITY);
     body.put("_meta.description", "Orca load test results")
-        .put("template.lifecycle.data_retention", retention)
         .put("template.settings.index.number_of_shards", 1)
         .put("template.settings.index.codec", "best_compression")
         .put("template.mappings.date_detection", false);
@@ -57,7 +55,10 @@ record IndexTemplates(String retention, Set<String> missing) {
         .json();
   }
 
-  /** Maps floating-point fields to double, even if their first value is a whole number. */
+  /**
+   * Maps floating-point fields to double, even if their first value is a whole number. {@link
+   * ExistingStreams} recognizes Orca's mapping by the name of this rule.
+   */
   private static ObjectNode fractions() {
     return new DocumentBuilder()
         .put("fractions.match_mapping_type", "double")

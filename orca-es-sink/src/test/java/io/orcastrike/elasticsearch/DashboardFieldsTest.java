@@ -74,7 +74,7 @@ class DashboardFieldsTest {
 
   private static JsonNode template(String index) {
     String name = index.startsWith("logs-") ? IndexTemplates.LOGS : IndexTemplates.METRICS;
-    return new IndexTemplates("90d", Set.of()).all().get(name);
+    return new IndexTemplates(Set.of()).all().get(name);
   }
 
   private static List<String> mappings(String field) {

@@ -93,7 +93,7 @@ class DocumentFieldsTest {
 
   @Test
   void templatesMapFieldsToTheirTypes() {
-    IndexTemplates templates = new IndexTemplates("90d", Set.of());
+    IndexTemplates templates = new IndexTemplates(Set.of());
     Map<String, JsonNode> mapped = new HashMap<>();
     templates
         .all()

@@ -46,6 +46,8 @@ public final class FaultyElasticsearch implements AutoCloseable {
   private final Map<String, JsonNode> documents = new HashMap<>();
   private final Set<String> current = new HashSet<>();
   private final List<Integer> sizes = new ArrayList<>();
+  private final ObjectNode state = JSON.createObjectNode();
+  private final List<String> lifecycleRequests = new ArrayList<>();
   private Fault everywhere;
   private Fault.OfItem ofItem;
   private Fault ofSearch;
@@ -126,6 +128,18 @@ public final class FaultyElasticsearch implements AutoCloseable {
     isSetUp = is;
   }
 
+  /** Lets the cluster's state list a data stream. */
+  public synchronized void stream(String name, String lifecycle) throws IOException {
+    state
+        .withObject("/metadata/data_stream/data_stream/" + name)
+        .set("lifecycle", JSON.readTree(lifecycle));
+  }
+
+  /** Returns the requests that would have changed the lifecycle of data streams. */
+  public synchronized List<String> lifecycleRequests() {
+    return List.copyOf(lifecycleRequests);
+  }
+
   /** Takes no longer requests than this. */
   public synchronized void maxBytes(int max) {
     maxBytes = max;
@@ -202,6 +216,12 @@ public final class FaultyElasticsearch implements AutoCloseable {
           search(exchange, JSON.readTree(body));
         } else if (path.startsWith("/_index_template/")) {
           template(exchange);
+        } else if (path.startsWith("/_cluster/state/")) {
+          send(exchange, 200, state.toString());
+        } else if (path.endsWith("/_lifecycle")) {
+          String text = new String(body, StandardCharsets.UTF_8);
+          lifecycleRequests.add(String.join(" ", exchange.getRequestMethod(), path, text));
+          send(exchange, 200, "{\"acknowledged\":true}");
         } else {
           send(exchange, 400, Fault.error(400, "unknown", path).body());
         }

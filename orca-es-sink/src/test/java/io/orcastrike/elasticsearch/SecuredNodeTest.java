@@ -32,13 +32,22 @@ import org.junit.jupiter.api.io.TempDir;
 class SecuredNodeTest {
   private static final RunReport REPORT = Deliveries.probed(SampleReports.failed());
   private static final String PASSWORD = "hush-hush";
+  private static final List<String> USERS =
+      List.of("writer", "blind_writer", "installer", "blind_installer", "nobody");
   private static final String ROLES =
       """
       writer:
+        cluster: ['monitor']
+        indices:
+          - names: ['metrics-orca.*', 'logs-orca.*']
+            privileges: ['auto_configure', 'create_doc']
+      blind_writer:
         indices:
           - names: ['metrics-orca.*', 'logs-orca.*']
             privileges: ['auto_configure', 'create_doc']
       installer:
+        cluster: ['manage_index_templates', 'monitor']
+      blind_installer:
         cluster: ['manage_index_templates']
       nobody:
         cluster: []
@@ -53,8 +62,10 @@ class SecuredNodeTest {
   @BeforeAll
   static void start() throws Exception {
     certificate = Certificate.make(folder, "node");
-    StringBuilder users = new StringBuilder();
-    for (String user : List.of("admin", "writer", "installer", "nobody")) {
+    StringBuilder users = new StringBuilder("admin:" + PASSWORD + "\n");
+    StringBuilder roles = new StringBuilder("superuser:admin\n");
+    for (String user : USERS) {
+      roles.append(user).append(':').append(user).append('\n');
       users.append(user).append(':').append(PASSWORD).append('\n');
     }
     node =
@@ -70,8 +81,7 @@ class SecuredNodeTest {
                 "node.key", certificate.key(),
                 "node.pem", Files.readAllBytes(certificate.pem()),
                 "users", bytes(users.toString()),
-                "users_roles",
-                    bytes("superuser:admin\nwriter:writer\ninstaller:installer\nnobody:nobody\n"),
+                "users_roles", bytes(roles.toString()),
                 "roles.yml", bytes(ROLES)),
             SecuredNodeTest::asAdmin);
   }
@@ -106,12 +116,12 @@ class SecuredNodeTest {
   @Order(1)
   void writesNothingBeforeSetUpAndEverythingAfterIt() throws Exception {
     String namespace = Deliveries.namespace();
-    assertThatThrownBy(() -> sink(as("admin"), namespace, () -> {}).check())
+    assertThatThrownBy(() -> sink(as("writer"), namespace, () -> {}).check())
         .isInstanceOf(IOException.class)
         .hasMessageContaining("run orca es setup");
     deliver(
         sink(
-            as("admin"),
+            as("writer"),
             namespace,
             () -> {
               JsonNode streams = node.api().get("/_resolve/index/*-orca.*-*");
@@ -143,7 +153,9 @@ class SecuredNodeTest {
     sink(as("writer"), namespace, () -> {}).check();
     deliver(sink(as("writer"), namespace, () -> {}));
     assertThat(problems).isEmpty();
+    assertThat(sink.delivery().text()).endsWith(" documents");
     assertEverythingIsThere(namespace);
+    assertThat(setUp("installer", "90d").warnings()).isEmpty();
   }
 
   @Test
@@ -210,6 +222,86 @@ class SecuredNodeTest {
 
   @Test
   @Order(9)
+  void namesWhatARunBeforeTheSetupCreatedAndItsRepair() throws Exception {
+    // A full Elasticsearch has such a template.
+    node.api()
+        .put(
+            "/_index_template/metrics",
+            """
+            {"index_patterns": ["metrics-*-*", "logs-*-*"], "priority": 100, "data_stream": {},
+             "template": {"mappings": {"dynamic_templates": [{"numbers":
+               {"match_mapping_type": "double", "mapping": {"type": "float", "index": false}}}]}}}
+            """);
+    node.api().delete("/_index_template/orca-*");
+    deliver(sink(as("blind_writer"), "early", () -> {}));
+    assertThat(sink.delivery().text()).endsWith("the index templates were not checked (403)");
+
+    List<String> warnings = install(as("installer")).warnings();
+
+    assertThat(warnings).hasSize(3);
+    assertThat(warnings.get(0)).contains("wrong mapping").contains(new DataStreams("early").all());
+    assertThat(warnings.get(2)).contains("without a time limit, not for 90d");
+    requests(warnings.get(0), "POST ").forEach(path -> node.api().post(path, ""));
+    assertThat(install(as("installer")).warnings()).isEqualTo(warnings.subList(1, 3));
+    requests(warnings.get(1), "DELETE ").forEach(node.api()::delete);
+    assertThat(install(as("installer")).warnings()).isEqualTo(warnings.subList(2, 3));
+    deliver(sink(as("writer"), "early", () -> {}));
+    assertEverythingIsThere("early");
+    String byRun = "{\"runs\": {\"terms\": {\"field\": \"orca.run.id\"}}}";
+    assertThat(node.api().aggregate("metrics-orca.summary-early", byRun).findValuesAsText("key"))
+        .containsExactly(REPORT.info().runId());
+  }
+
+  private static List<String> requests(String warning, String method) {
+    return warning.lines().skip(1).map(line -> line.strip().substring(method.length())).toList();
+  }
+
+  @Test
+  @Order(10)
+  void neverShortensARetentionButKeepsTheTemplatesAsTheyAreSet() throws Exception {
+    List<String> warnings = setUp("installer", "36h").warnings();
+
+    assertThat(warnings)
+        .filteredOn(warning -> warning.contains("for 90d, not for 36h"))
+        .isNotEmpty()
+        .allMatch(warning -> warning.endsWith("/_lifecycle {\"data_retention\":\"36h\"}"));
+    assertThat(install(as("installer")).retention()).contains("36h");
+    assertThat(retentions("/_index_template/orca-*")).containsExactly("36h", "36h");
+    assertThat(retentions("/_cluster/state/metadata/*-orca.*")).containsOnly("90d");
+  }
+
+  @Test
+  @Order(11)
+  void extendsNothingWithAnAccountThatCannotSeeTheDataStreams() throws Exception {
+    assertThatThrownBy(() -> setUp("blind_installer", "730d")).hasMessageContaining("monitor");
+    assertThat(retentions("/_index_template/orca-*")).containsOnly("36h");
+    assertThat(setUp("blind_installer", "36h").warnings())
+        .singleElement()
+        .asString()
+        .contains("cannot check", "monitor");
+  }
+
+  @Test
+  @Order(12)
+  void failsAsLongAsADataStreamKeepsAShorterRetention() {
+    for (int attempt = 0; attempt < 2; attempt++) {
+      assertThatThrownBy(() -> setUp("installer", "730d"))
+          .isInstanceOf(IOException.class)
+          .hasMessageContainingAll(
+              "for 90d, not for 730d", "PUT /_data_stream/", "{\"data_retention\":\"730d\"}");
+    }
+  }
+
+  private static ElasticsearchSetup.Result setUp(String user, String retention) throws IOException {
+    return ElasticsearchSetup.of(as(user)).retention(retention).install();
+  }
+
+  private static List<String> retentions(String path) {
+    return node.api().get(path).findValuesAsText("data_retention");
+  }
+
+  @Test
+  @Order(13)
   void resumesAfterServerRestart() throws Exception {
     String namespace = Deliveries.namespace();
     List<RecordedInterval> recorded = Deliveries.recorded(REPORT);
@@ -232,9 +324,9 @@ class SecuredNodeTest {
     node.api().put(stream + "/_settings", "{\"index.blocks.write\":%s}".formatted(blocked));
   }
 
-  private static void install(ElasticsearchAddress server) {
+  private static ElasticsearchSetup.Result install(ElasticsearchAddress server) {
     try {
-      ElasticsearchSetup.of(server).install();
+      return ElasticsearchSetup.of(server).install();
     } catch (IOException e) {
       throw new AssertionError(e);
     }

@@ -45,14 +45,6 @@ class SetupTest {
   }
 
   @Test
-  void appliesConfiguredRetention() throws Exception {
-    ElasticsearchSetup.of(api.server()).retention("36h").install();
-    assertThat(api.get("/_index_template/orca-*").findValuesAsText("data_retention"))
-        .containsExactly("36h", "36h");
-    ElasticsearchSetup.of(api.server()).install();
-  }
-
-  @Test
   void rejectsInvalidRetention() {
     for (String wrong : List.of("", "0d", "-1d", "90", "3w", "1d ", "1d\n", "1234567d")) {
       assertThatThrownBy(

@@ -9,6 +9,7 @@ import io.orcastrike.elasticsearch.ElasticsearchSetup;
 import io.orcastrike.result.Verdict;
 import java.io.IOException;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,7 +40,7 @@ public final class EsCommand {
       },
       footer = {
         "",
-        "Requires the cluster privilege manage_index_templates, which runs do not need;",
+        "Requires the cluster privileges manage_index_templates and monitor;",
         "see docs/guides/elasticsearch.md. Safe to run again."
       })
   public static final class Setup implements Callable<Integer> {
@@ -51,8 +52,10 @@ public final class EsCommand {
     @Option(
         names = "--retention",
         paramLabel = "TIME",
-        description = "How long documents are kept; 90d by default.")
-    private String retention = "90d";
+        description =
+            "How long results are kept; by default as before, or else 90d. Existing data streams"
+                + " get only a longer time.")
+    private @Nullable String retention;
 
     @Mixin private ElasticsearchOptions servers = new ElasticsearchOptions();
 
@@ -64,9 +67,18 @@ public final class EsCommand {
     public Integer call() throws CliException {
       ElasticsearchAddress server = servers.server(url, console);
       try {
+        ElasticsearchSetup setup = ElasticsearchSetup.of(server);
         ElasticsearchSetup.Result done =
-            ElasticsearchSetup.of(server).retention(retention).install();
-        console.print("%s is set up: results are kept for %s%n".formatted(server, retention));
+            (retention == null ? setup : setup.retention(retention)).install();
+        console.print(
+            "%s is set up: %s %s%n"
+                .formatted(
+                    server,
+                    done.warnings().isEmpty()
+                        ? "results are kept"
+                        : "new data streams keep results",
+                    done.retention().map("for "::concat).orElse("without a time limit")));
+        done.warnings().forEach(warning -> console.screen().line("warning: " + warning));
         if (!done.histograms()) {
           console
               .screen()
