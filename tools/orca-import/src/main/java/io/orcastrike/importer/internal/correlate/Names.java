@@ -18,6 +18,8 @@ public final class Names {
 
   private static final int MAX_CONTEXT = 300;
   private static final String ID_SUFFIX = "(?:(?:^|[_.\\[-])(?i:id|pk|uuid)|I[dD])s?]?(?:\\[])?$";
+  private static final Pattern ID_END = Pattern.compile(ID_SUFFIX);
+  private static final Pattern ID = Pattern.compile(".*" + ID_SUFFIX);
 
   /** The start of a segment, up to a file extension or a parameter. */
   private static final Pattern WORD = Pattern.compile("[A-Za-z][A-Za-z_-]*+(?![^.;])");
@@ -31,7 +33,8 @@ public final class Names {
   private static final String CHOICES =
       "(?i)(per_?)?page|page_?size|start|offset|limit|qty|quantity|.*(size|width|height)";
   private static final String VERSIONS = "etag|rev|revision|version";
-  private static final String IDENTIFIERS = ".* (\\w*id|slug|key|code|hash|" + VERSIONS + ")";
+  private static final Pattern IDENTIFIERS =
+      Pattern.compile(".* (\\w*id|slug|key|code|hash|" + VERSIONS + ")");
   private static final String ADD_TO = ".*\\d/add/?";
   private static final String NOT_PLURAL = "(?i).*(ss|us|is|news|settings|preferences|details)";
   private static final Map<String, String> SYNONYMS =
@@ -43,7 +46,7 @@ public final class Names {
 
   /** Tells whether a field is named like an id: {@code id}, {@code order_id}, {@code tagIds}. */
   static boolean isId(String name) {
-    return name.matches(".*" + ID_SUFFIX);
+    return ID.matcher(name).matches();
   }
 
   /** Tells whether a field is named like a number that identifies nothing. */
@@ -63,7 +66,7 @@ public final class Names {
 
   /** Tells whether a field is named like anything that tells things, or their versions, apart. */
   static boolean identifies(String name) {
-    return isId(name) || Secrets.words(name).matches(IDENTIFIERS);
+    return isId(name) || IDENTIFIERS.matcher(Secrets.words(name)).matches();
   }
 
   /** Returns the segments of a path, each named as if it were an id: 7 in /orders/7 is orderId. */
@@ -99,7 +102,7 @@ public final class Names {
 
   /** Returns what a field refers to, such as "order" for {@code orderId}; empty for {@code id}. */
   static String kind(String name) {
-    String letters = name.replaceFirst(ID_SUFFIX, "").replaceAll("[^A-Za-z]", "");
+    String letters = ID_END.matcher(name).replaceFirst("").replaceAll("[^A-Za-z]", "");
     return singular(letters).toLowerCase(Locale.ROOT);
   }
 

@@ -1,6 +1,7 @@
 package io.orcastrike.importer.internal.write;
 
 import static io.orcastrike.importer.internal.code.Expression.number;
+import static io.orcastrike.importer.internal.code.Expression.text;
 import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.importer.internal.code.Escaping;
@@ -46,14 +47,14 @@ final class VisitWriter {
    */
   VisitWriter(Visit visit, RequestHeaders headers, Variables variables, boolean withResources) {
     this.variables = variables;
+    List<Optional<Expression>> pauses = pauses(visit);
+    requireRoom(visit, pauses);
     Correlator correlator = new Correlator(visit.exchanges(), variables);
     Actions actions = new Actions(visit);
     MethodSize size = new MethodSize();
-    long ended = visit.exchanges().getFirst().startedAt();
     for (int i = 0; i < visit.exchanges().size(); i++) {
       Exchange exchange = visit.exchanges().get(i);
-      Optional<Expression> pause = pause(exchange.startedAt() - ended);
-      ended = Math.max(ended, exchange.endedAt());
+      Optional<Expression> pause = pauses.get(i);
       CallValues values = correlator.valuesOf(i);
       CallWriter writer = new CallWriter(visit, i, headers, variables, values, actions);
       Expression call = writer.write(withResources);
@@ -64,6 +65,28 @@ final class VisitWriter {
     for (int i = 0; i < steps.size(); i++) {
       variables.declarationsBefore(i).forEach(each -> size.add(each.value()));
     }
+  }
+
+  /** Rejects a visit whose calls cannot fit even in their shortest form, before the slow part. */
+  private static void requireRoom(Visit visit, List<Optional<Expression>> pauses) {
+    MethodSize least = new MethodSize();
+    pauses.forEach(pause -> pause.ifPresent(least::add));
+    for (Exchange each : visit.exchanges()) {
+      boolean sendsMore = each.uri().getRawQuery() != null || !each.body().isEmpty();
+      Expression start = sendsMore ? Symbol.USER.invoke("query", text(""), text("")) : Symbol.USER;
+      least.add(start.invoke("get", text("")));
+    }
+  }
+
+  /** Returns the pause before each call. */
+  private static List<Optional<Expression>> pauses(Visit visit) {
+    List<Optional<Expression>> pauses = new ArrayList<>();
+    long ended = visit.exchanges().getFirst().startedAt();
+    for (Exchange each : visit.exchanges()) {
+      pauses.add(pause(each.startedAt() - ended));
+      ended = Math.max(ended, each.endedAt());
+    }
+    return pauses;
   }
 
   private static Optional<Expression> pause(long millis) {
