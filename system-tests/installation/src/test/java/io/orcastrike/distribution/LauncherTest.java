@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How the launcher builds a checkout, in which Maven and its wrapper are fakes. */
@@ -71,6 +72,31 @@ class LauncherTest {
 
     Files.setLastModifiedTime(root.resolve(file), FileTime.from(BUILT.plusSeconds(60)));
     assertThat(build()).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "check, ORCA_JAVA_OPTS=-Xmx1g, true",
+    "import, ORCA_JAVA_OPTS=, true",
+    "check, ORCA_JAVA_OPTS=-XX:+UseZGC, false",
+    "check, JAVA_TOOL_OPTIONS=-XX:+UseG1GC, false",
+    "check, JDK_JAVA_OPTIONS=@options, false",
+    "run, ORCA_JAVA_OPTS=, false",
+    "drone, ORCA_JAVA_OPTS=, false"
+  })
+  void savesOnTheJvmOnlyForAShortCommandWithoutAChosenCollector(
+      String command, String options, boolean saves) throws Exception {
+    Files.delete(root.resolve("pom.xml")); // an installation, whose JVM prints its arguments
+    Path java = Files.createDirectories(root.resolve("jre/bin")).resolve("java");
+    assertThat(Files.writeString(java, "#!/bin/sh\necho \"$@\"").toFile().setExecutable(true))
+        .isTrue();
+
+    Result result =
+        Programs.run(List.of("env", options, "bash", root.resolve("orca").toString(), command));
+
+    assertThat(result.output()).contains("-jar");
+    assertThat(result.output().contains("-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"))
+        .isEqualTo(saves);
   }
 
   private void writeMaven(String name) throws IOException {
