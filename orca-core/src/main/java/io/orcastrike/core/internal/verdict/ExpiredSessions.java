@@ -55,7 +55,8 @@ record ExpiredSessions(Measurements run) {
    * Users who log in and out have shorter streaks all the time, and may all log out after the load.
    */
   private boolean hasLasted(RedirectStreak streak) {
-    double length = Math.min(streak.toMicros(), loadEnd(streak) * SECOND) - streak.fromMicros();
+    long end = Math.min(streak.toMicros(), Math.round(loadEnd(streak) * SECOND));
+    long length = end - streak.fromMicros();
     return streak.calls() >= Measurements.MIN_CASES
         && length
             >= Math.max(StallDetector.MIN_SECONDS * SECOND, 2 * streak.longestEarlierMicros());
