@@ -13,6 +13,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestOutputStream extends OutputStream {
   private static final int PIECE = 16 * 1024;
+
+  /** A longer piece, which is sent from the caller's array. */
+  private static final int LONG_PIECE = 64 * 1024;
+
   private static final byte[] SIZE = "0000\r\n".getBytes(ISO_8859_1);
   private static final byte[] LINE_END = "\r\n".getBytes(ISO_8859_1);
   private static final byte[] LAST_CHUNK = "0\r\n\r\n".getBytes(ISO_8859_1);
@@ -66,9 +70,14 @@ final class RequestOutputStream extends OutputStream {
       if (room() == 0) {
         flush();
       }
-      int some = Math.min(room(), end - at);
-      System.arraycopy(bytes, at, buffer, to, some);
-      to += some;
+      boolean isLong = !isChunked() && to == 0 && end - at > PIECE;
+      int some = Math.min(isLong ? LONG_PIECE : room(), end - at);
+      if (isLong) {
+        send(bytes, at, some);
+      } else {
+        System.arraycopy(bytes, at, buffer, to, some);
+        to += some;
+      }
       at += some;
       timings.sent(some);
     }
@@ -126,6 +135,13 @@ final class RequestOutputStream extends OutputStream {
   }
 
   private void send() throws IOException {
+    if (to > 0) {
+      send(buffer, 0, to);
+      to = 0;
+    }
+  }
+
+  private void send(byte[] bytes, int from, int count) throws IOException {
     if (stopped != null) {
       throw stopped;
     }
@@ -134,12 +150,11 @@ final class RequestOutputStream extends OutputStream {
       throw stopped;
     }
     try {
-      exchange.write(buffer, to);
+      exchange.write(bytes, from, count);
     } catch (IOException e) {
       stopped = e;
       throw e;
     }
     begun = true;
-    to = 0;
   }
 }

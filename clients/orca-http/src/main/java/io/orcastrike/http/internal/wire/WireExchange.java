@@ -61,10 +61,10 @@ final class WireExchange {
     return input.isAtEnd() || parser.status() >= 300;
   }
 
-  /** Writes the first bytes of an array. */
-  void write(byte[] bytes, int count) throws IOException {
+  /** Writes a part of an array. */
+  void write(byte[] bytes, int from, int count) throws IOException {
     connection.dueIn(ExchangePhase.SENDING, System.nanoTime());
-    connection.socket().write(bytes, 0, count);
+    connection.socket().write(bytes, from, count);
   }
 
   private WireResponse withoutBody() throws IOException {
