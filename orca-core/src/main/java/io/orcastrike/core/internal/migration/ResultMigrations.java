@@ -28,6 +28,7 @@ public final class ResultMigrations {
 
   /** Format 9 had several forms, so each step first looks for what it converts. */
   private static void to10(ObjectNode result) {
+    SecretsOfFormat9.mask(result);
     reportTo10(result);
     if (result.at("/baseline/reference") instanceof ObjectNode reference) {
       reportTo10(reference);

@@ -60,7 +60,8 @@ public record RunSettings(
         .build();
   }
 
-  private static String masked(String command) {
+  /** Returns a command for an output: without secret parameters and the passwords in URLs. */
+  public static String masked(String command) {
     return WORD.matcher(command)
         .replaceAll(word -> Matcher.quoteReplacement(SecretNames.maskedArgument(word.group())));
   }

@@ -2,6 +2,7 @@ package io.orcastrike.report.internal.history;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.ParameterNames;
+import io.orcastrike.api.internal.SecretNames;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.report.internal.format.SelectionWords;
 import io.orcastrike.result.RunInfo;
@@ -24,10 +25,12 @@ public record RunLoad(
     List<String> workloads) {
   private static final int MAX_SHOWN = 60;
 
-  /** Returns the load of a run, without the ignored parameters and random ports. */
+  /** Returns the load of a run, without the ignored parameters, secrets and random ports. */
   public static RunLoad of(RunReport report, Set<String> ignored) {
     RunInfo info = report.info();
-    Map<String, String> parameters = ParameterNames.normalized(RandomPorts.removeFrom(info));
+    Map<String, String> given = RandomPorts.removeFrom(info);
+    given.entrySet().removeIf(each -> SecretNames.isSecret(each.getKey(), each.getValue()));
+    Map<String, String> parameters = ParameterNames.normalized(given);
     ParameterNames.remove(parameters, ignored);
     List<String> workloads = report.workloads().keySet().stream().sorted().toList();
     return new RunLoad(
