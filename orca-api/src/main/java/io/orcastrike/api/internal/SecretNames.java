@@ -51,6 +51,12 @@ public final class SecretNames {
   private static final int MAX_ANSWERS = 1_000;
   private static final int MAX_NAME_LENGTH = 200;
 
+  /** A word of a command, without the quotes around it. They may also open after a {@code =}. */
+  private static final Pattern WORD =
+      Pattern.compile(
+          "(?<=\\s(['\"])).*?(?=\\1(?:\\s|$))|(?<!\\S)[^\\s'\"](?:\\S*?=(['\"]).*?(?=\\2(?:\\s|$))|\\S*)"
+              + "|(?<=['\"])\\S+");
+
   private SecretNames() {}
 
   private static Pattern compile(String names) {
@@ -109,6 +115,12 @@ public final class SecretNames {
    */
   public static String masked(String name, String value) {
     return isSecret(name, value) ? Tokens.MASK : Addresses.maskPasswords(value);
+  }
+
+  /** Returns a command for an output: without secret parameters and the passwords in URLs. */
+  public static String maskedCommand(String command) {
+    return WORD.matcher(command)
+        .replaceAll(word -> Matcher.quoteReplacement(maskedArgument(word.group())));
   }
 
   /** Returns a word of a command for output, which may set a parameter as {@code name=value}. */

@@ -387,8 +387,11 @@ class ArchitectureTest {
     onlyUserOf(
         "com.fasterxml..",
         Module.CORE.classes(),
-        "Codec|Message|JournalEntry|EncodedProfile|EncodedThreshold(Builder)?|JsonRows|Distribution|StatsData|CustomValuesData|Fault|Remark|RunReportData|ThresholdResultData");
-    onlyUserOf("com.fasterxml.jackson.(core|databind)..", Module.CORE.classes(), "Codec|JsonRows");
+        "Codec|Message|JournalEntry|EncodedProfile|EncodedThreshold(Builder)?|JsonRows|Distribution|StatsData|CustomValuesData|Fault|Remark|RunReportData|ThresholdResultData|\\w*Migrations|\\w+OfFormat\\d+");
+    onlyUserOf(
+        "com.fasterxml.jackson.(core|databind)..",
+        Module.CORE.classes(),
+        "Codec|JsonRows|\\w*Migrations|\\w+OfFormat\\d+");
     onlyUserOf("org.HdrHistogram..", Module.CORE.classes(), "Distribution(Builder|Codec)?");
     onlyUserOf(
         "com.fasterxml..",

@@ -3,7 +3,7 @@ package io.orcastrike.report.compare;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison.Difference;
 import io.orcastrike.report.internal.format.SelectionWords;
-import io.orcastrike.report.internal.history.RunLoad;
+import io.orcastrike.report.internal.parameter.ComparedParameters;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunInfo;
@@ -33,7 +33,7 @@ final class SetupDifferences {
   }
 
   static Map<String, String> parameters(RunReport run, Set<String> ignored) {
-    return RunLoad.of(run, ignored).parameters();
+    return ComparedParameters.of(run.info(), ignored);
   }
 
   /** Tells whether runs had the same scale, duration and workloads. */

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.orcastrike.api.internal.ParameterNames;
 import io.orcastrike.api.internal.SecretNames;
 import io.orcastrike.api.internal.Tokens;
-import io.orcastrike.core.internal.protocol.RunSettings;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -46,7 +45,7 @@ final class SecretsOfFormat9 {
       SecretNames.secrets(given).forEach(values::add);
       SecretNames.masked(given).forEach(parameters::put);
     }
-    replace(report.at("/info/launch"), RunSettings::masked);
+    replace(report.at("/info/launch"), SecretNames::maskedCommand);
     for (JsonNode error : report.path("errors")) {
       // Only in what a server has said is an ordinary word masked, so that it garbles no name.
       for (String quote : List.of("samples", "response")) {

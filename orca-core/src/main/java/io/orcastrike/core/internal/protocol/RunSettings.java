@@ -11,8 +11,6 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The settings that a run was started with. The journal holds them {@linkplain #masked masked}.
@@ -46,24 +44,12 @@ public record RunSettings(
     tags = Map.copyOf(tags);
   }
 
-  /** A word of a command, without the quotes around it. They may also open after a {@code =}. */
-  private static final Pattern WORD =
-      Pattern.compile(
-          "(?<=\\s(['\"])).*?(?=\\1(?:\\s|$))|(?<!\\S)[^\\s'\"](?:\\S*?=(['\"]).*?(?=\\2(?:\\s|$))|\\S*)"
-              + "|(?<=['\"])\\S+");
-
   /** Returns these settings for an output: without secret parameters and the passwords in URLs. */
   public RunSettings masked() {
     return RunSettingsBuilder.builder(this)
         .parameters(SecretNames.masked(parameters))
-        .launch(launch.map(RunSettings::masked))
+        .launch(launch.map(SecretNames::maskedCommand))
         .build();
-  }
-
-  /** Returns a command for an output: without secret parameters and the passwords in URLs. */
-  public static String masked(String command) {
-    return WORD.matcher(command)
-        .replaceAll(word -> Matcher.quoteReplacement(SecretNames.maskedArgument(word.group())));
   }
 
   /**

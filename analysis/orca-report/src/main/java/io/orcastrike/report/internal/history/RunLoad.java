@@ -1,10 +1,9 @@
 package io.orcastrike.report.internal.history;
 
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.api.internal.ParameterNames;
-import io.orcastrike.api.internal.SecretNames;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.report.internal.format.SelectionWords;
+import io.orcastrike.report.internal.parameter.ComparedParameters;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import java.time.Duration;
@@ -28,10 +27,7 @@ public record RunLoad(
   /** Returns the load of a run, without the ignored parameters, secrets and random ports. */
   public static RunLoad of(RunReport report, Set<String> ignored) {
     RunInfo info = report.info();
-    Map<String, String> given = RandomPorts.removeFrom(info);
-    given.entrySet().removeIf(each -> SecretNames.isSecret(each.getKey(), each.getValue()));
-    Map<String, String> parameters = ParameterNames.normalized(given);
-    ParameterNames.remove(parameters, ignored);
+    Map<String, String> parameters = ComparedParameters.of(info, ignored);
     List<String> workloads = report.workloads().keySet().stream().sorted().toList();
     return new RunLoad(
         parameters, info.planned(), info.scale(), info.pauseScale(), info.only(), workloads);

@@ -1,4 +1,4 @@
-package io.orcastrike.report.internal.history;
+package io.orcastrike.report.internal.parameter;
 
 import io.orcastrike.api.internal.ParameterNames;
 import io.orcastrike.result.RunInfo;
