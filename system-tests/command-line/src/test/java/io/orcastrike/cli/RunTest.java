@@ -182,17 +182,28 @@ class RunTest {
         "--max-duration",
         "3s",
         "--param",
-        "db=https://ann:hunter2@db",
+        "greeting=good day",
         "-v");
     JsonNode result = new ObjectMapper().readTree(folder.resolve("out/result.json").toFile());
     String command =
         result.at("/info/launch/run").asText() + " --seed " + result.at("/info/seed").asText();
     assertThat(command)
         .startsWith("orca run Small.java --param ")
-        .contains("--max-duration 3s")
-        .doesNotContain("hunter2");
+        .contains("'greeting=good day'", "--max-duration 3s");
     assertThat(console.out()).containsIgnoringWhitespaces(command);
     assertThat(folder.resolve("out/report.html")).content().contains(command.replace("'", "&#39;"));
+  }
+
+  @Test
+  void offersNoCommandThatWouldPassAMask() throws Exception {
+    run("run", "Small.java", "--out", "out", "--param", "db=https://ann:hunter2@db", "-v");
+
+    assertThat(List.of(console.out(), Files.readString(folder.resolve("out/report.html"))))
+        .allSatisfy(
+            output ->
+                assertThat(output)
+                    .contains("(your command, with --seed ")
+                    .doesNotContain("hunter2", "orca run Small.java"));
   }
 
   @Test
