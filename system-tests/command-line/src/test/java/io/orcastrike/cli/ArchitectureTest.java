@@ -318,7 +318,7 @@ class ArchitectureTest {
     usesOnly(Module.WEBSOCKET.classes(), "api http http2");
     usesOnly(
         Module.IMPORT.classes(),
-        "importer",
+        "importer api.internal.SecretNames",
         "javax.lang.model",
         "picocli",
         "com.fasterxml.jackson",
@@ -396,7 +396,7 @@ class ArchitectureTest {
     onlyUserOf(
         "com.fasterxml..",
         Module.HTTP.classes(),
-        "Json(Search|Exception)?|ObjectMapping|AnnotationTranslator|Test(Annotations|Jackson)");
+        "Json(Document|Search|Exception)?|ObjectMapping|AnnotationTranslator|Test(Annotations|Jackson)");
     onlyUserOf("com.fasterxml..", in("report.internal.html"), "PageData|FlameData|LiveMessage");
   }
 
