@@ -26,6 +26,7 @@ import io.orcastrike.core.loader.InlineBundle;
 import io.orcastrike.core.loader.InlineBundleLoader;
 import io.orcastrike.core.loader.LibraryResolver;
 import io.orcastrike.result.Launch;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.Probe;
@@ -42,6 +43,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
@@ -208,6 +210,7 @@ public final class Orca {
     Launch launch = Launch.by(Launch.Tool.LIBRARY);
     String note = "";
     String traceUrl = "";
+    OptionalDouble smokeFailures = OptionalDouble.empty();
     double scale = 1;
     double pauseScale = 1;
     List<String> only = List.of();
@@ -248,6 +251,7 @@ public final class Orca {
       copy.launch = launch;
       copy.note = note;
       copy.traceUrl = traceUrl;
+      copy.smokeFailures = smokeFailures;
       copy.scale = scale;
       copy.pauseScale = pauseScale;
       copy.only = only;
@@ -410,6 +414,26 @@ public final class Orca {
     /** Replaces the plan's thresholds. An empty list keeps them. */
     public Builder thresholds(List<Threshold> others) {
       thresholds = List.copyOf(others);
+      return this;
+    }
+
+    /**
+     * Makes this a smoke run, which shows only whether the test works. Of the thresholds, only
+     * those on writes and leaks apply. A run that reaches its end is {@link Verdict#SMOKE_OK} or
+     * {@link Verdict#SMOKE_BROKEN}, and no baseline compares or stores it. To make the run small,
+     * also set its {@link #scale} and {@link #maxDuration}.
+     *
+     * @param maxFailures the share, 0 to 1, of iterations that may fail, and likewise of requests;
+     *     the warm-up counts too
+     * @throws IllegalArgumentException if the share is not between 0 and 1
+     */
+    @Experimental
+    public Builder smoke(double maxFailures) {
+      if (!(maxFailures >= 0 && maxFailures <= 1)) {
+        throw new IllegalArgumentException(
+            "the share of failures must be between 0 and 1, was " + maxFailures);
+      }
+      smokeFailures = OptionalDouble.of(maxFailures);
       return this;
     }
 
@@ -595,6 +619,7 @@ public final class Orca {
           .note(note)
           .traceUrl(traceUrl)
           .maxLag(maxLag)
+          .smokeFailures(smokeFailures)
           .losses(losses)
           .min(drones)
           .max(maxDrones)

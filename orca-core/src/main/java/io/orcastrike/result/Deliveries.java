@@ -2,7 +2,6 @@ package io.orcastrike.result;
 
 import io.orcastrike.api.Experimental;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -28,10 +27,6 @@ public record Deliveries(
   /** The deliveries of a run whose sinks have nothing to report. */
   public static final Deliveries NONE = new Deliveries(List.of(), List.of(), List.of(), false);
 
-  /** The verdicts of a run that reached its end. Any other says more than a failed delivery. */
-  private static final Set<Verdict> JUDGED =
-      Set.of(Verdict.PASSED, Verdict.FAILED, Verdict.INCONCLUSIVE, Verdict.INVALID);
-
   /** Copies the lists. Later versions may add components. */
   @Experimental
   public Deliveries {
@@ -47,12 +42,12 @@ public record Deliveries(
 
   /**
    * Returns the report's verdict, but if a delivery {@link #failed}, {@link Verdict#NOT_COMPLETED}
-   * takes the place of PASSED, FAILED, INCONCLUSIVE and INVALID. This ignores any baseline: to
-   * learn whether a run passed, use {@link io.orcastrike.core.Run#outcome}.
+   * takes the place of one that {@linkplain Verdict#reachedEnd reached its end}. This ignores any
+   * baseline: to learn whether a run passed, use {@link io.orcastrike.core.Run#outcome}.
    */
   @Experimental
   public Verdict outcome(RunReport report) {
-    return failed() && JUDGED.contains(report.verdict()) ? Verdict.NOT_COMPLETED : report.verdict();
+    return failed() && report.verdict().reachedEnd() ? Verdict.NOT_COMPLETED : report.verdict();
   }
 
   /** Returns a copy whose result is unsaved, and whose failures say so. */

@@ -123,6 +123,20 @@ public sealed interface Fault {
   @Experimental
   record NothingMeasured() implements Decisive {}
 
+  /**
+   * More iterations or requests failed than a smoke run allows. The counts include the warm-up.
+   *
+   * @param ofIterations whether the counts are those of iterations, and not of requests
+   * @param limit the share that may fail
+   */
+  @Experimental
+  record TooManyFailures(long failed, long total, boolean ofIterations, double limit)
+      implements Decisive {}
+
+  /** No iteration of a smoke run succeeded, not even in the warm-up. */
+  @Experimental
+  record NothingSucceeded() implements Decisive {}
+
   // The service
 
   /** A step failed. Without a step, the counts are those of the scenario's requests. */

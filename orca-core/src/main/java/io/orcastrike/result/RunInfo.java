@@ -56,6 +56,10 @@ public interface RunInfo {
   @Experimental
   boolean isTrial();
 
+  /** Tells whether it is a {@linkplain io.orcastrike.core.Orca.Builder#smoke smoke run}. */
+  @Experimental
+  boolean isSmoke();
+
   /** Returns the factor by which every pause was multiplied. */
   double pauseScale();
 

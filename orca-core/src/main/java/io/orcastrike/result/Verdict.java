@@ -1,5 +1,7 @@
 package io.orcastrike.result;
 
+import io.orcastrike.api.Experimental;
+
 /** The overall outcome of a run or command, with its process exit code. */
 public enum Verdict {
   /** The run completed and met every threshold. */
@@ -28,7 +30,11 @@ public enum Verdict {
   /** Stopped by Ctrl-C or on request, with the full result up to that point. */
   INTERRUPTED(130),
   /** Stopped by a termination signal, with the result up to that point. */
-  TERMINATED(143);
+  TERMINATED(143),
+  /** A smoke run showed that the test works. It does not say how the service does under load. */
+  SMOKE_OK(0),
+  /** In a smoke run, too many requests or iterations failed, or data was wrong or missing. */
+  SMOKE_BROKEN(99);
 
   private final int exitCode;
 
@@ -39,5 +45,15 @@ public enum Verdict {
   /** Returns the exit code of a process that ends with this verdict. */
   public int exitCode() {
     return exitCode;
+  }
+
+  /** Tells whether a run with this verdict ran to its end, or until a threshold aborted it. */
+  @Experimental
+  public boolean reachedEnd() {
+    return switch (this) {
+      case PASSED, FAILED, INVALID, INCONCLUSIVE, SMOKE_OK, SMOKE_BROKEN -> true;
+      case INTERNAL_ERROR, USAGE, NO_QUORUM, NOT_PREPARED, NOT_COMPLETED, INTERRUPTED, TERMINATED ->
+          false;
+    };
   }
 }

@@ -122,9 +122,9 @@ public final class Baseline {
   /**
    * Compares a run with the baseline, and stores it if it passed and is either no worse or
    * accepted. A run on a {@linkplain RunComparer#wasMuchBusier much busier} machine is never
-   * stored. A run that is invalid, or whose deliveries {@linkplain Deliveries#failed failed}, is
-   * neither compared nor stored. A run does not pass if it cannot be stored, or if the stored runs
-   * of its load are all unreadable.
+   * stored. A smoke run, and a run that is invalid or whose deliveries {@linkplain
+   * Deliveries#failed failed}, is neither compared nor stored. A run does not pass if it cannot be
+   * stored, or if the stored runs of its load are all unreadable.
    */
   public Conclusion check(RunReport report, Deliveries deliveries) {
     return check(report, deliveries, new BaselineFolder(folder, ignored, report), any -> true);
@@ -143,7 +143,9 @@ public final class Baseline {
   private Conclusion check(
       RunReport report, Deliveries deliveries, BaselineFolder runs, Predicate<Conclusion> save) {
     Conclusion compared = compare(report, deliveries, runs);
-    return stores ? addToHistory(store(compared, runs, save), runs.records()) : compared;
+    return stores && !report.info().isSmoke()
+        ? addToHistory(store(compared, runs, save), runs.records())
+        : compared;
   }
 
   /** Like {@link #check(RunReport, Deliveries)}, but writes nothing. */
@@ -152,7 +154,8 @@ public final class Baseline {
   }
 
   private Conclusion compare(RunReport report, Deliveries deliveries, BaselineFolder runs) {
-    boolean isCompared = report.verdict() != Verdict.INVALID && !deliveries.failed();
+    boolean isCompared =
+        report.verdict() != Verdict.INVALID && !deliveries.failed() && !report.info().isSmoke();
     boolean isGood = isCompared && BaselineFolder.isGood(report);
     List<RunReport> stored = isCompared ? runs.history() : List.of();
     Optional<RunReport> reference =

@@ -15,23 +15,19 @@ import io.orcastrike.report.capacity.CapacityResult;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.file.SummaryMarkdown;
 import io.orcastrike.report.internal.html.ReportPage;
+import io.orcastrike.result.Answer;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.spi.TestNotFoundException;
-import io.orcastrike.testkit.OrcaAssertions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.AssertionFailedError;
@@ -54,8 +50,6 @@ import org.opentest4j.AssertionFailedError;
  */
 public final class OrcaRunner {
   private static final String PAGE = ReportPage.NAME;
-  private static final Set<Verdict> DECIDED_BY_FIGURES =
-      Set.of(Verdict.PASSED, Verdict.FAILED, Verdict.INVALID, Verdict.INCONCLUSIVE);
 
   private final ExtensionSettings settings;
   private final TestEnvironment environment;
@@ -82,12 +76,12 @@ public final class OrcaRunner {
   }
 
   /**
-   * Runs a load test to its end, and prints a summary. The run must pass; in a smoke run,
-   * thresholds are not checked. External parameters override those given here, and so do scale and
-   * duration of a smoke run. Secrets that the builder has no source for come from the environment.
-   * If {@code orca.baseline} is set, the run must also pass that baseline. If the builder has
-   * {@link ResultFiles} of its own, they take the place of those in {@code orca.out}. The builder
-   * is not changed.
+   * Runs a load test to its end, and prints a summary. The run must pass; a {@linkplain
+   * Orca.Builder#smoke smoke run} only has to work. External parameters override those given here,
+   * and so do scale and duration of a smoke run. Secrets that the builder has no source for come
+   * from the environment. If {@code orca.baseline} is set, the run must also pass that baseline. If
+   * the builder has {@link ResultFiles} of its own, they take the place of those in {@code
+   * orca.out}. The builder is not changed.
    *
    * @throws AssertionError if the run does not pass, its deliveries {@linkplain Deliveries#failed
    *     failed}, or there is no such test
@@ -101,14 +95,14 @@ public final class OrcaRunner {
   /**
    * Like {@link #run(Orca.Builder)}, but expects the given {@linkplain Deliveries#outcome outcome}.
    * If that depends on the figures, as {@link Verdict#FAILED} does, a smoke run that works is
-   * accepted too.
+   * accepted too. {@link Verdict#SMOKE_BROKEN} counts as {@code FAILED}.
    */
   public RunReport run(Orca.Builder asked, Verdict expected) throws InterruptedException {
     Optional<Baseline> baseline =
         expected == Verdict.PASSED ? settings.baseline() : Optional.empty();
     Orca.Builder run = configure(asked);
     if (settings.smoke()) {
-      run.scale(settings.scale()).maxDuration(settings.duration());
+      run.smoke(settings.failures()).scale(settings.scale()).maxDuration(settings.duration());
     }
     Optional<Path> own = run.results().isEmpty() ? Optional.of(nextFolder()) : Optional.empty();
     ResultFiles plain = own.map(ResultFiles::in).orElseGet(() -> files(asked));
@@ -130,22 +124,22 @@ public final class OrcaRunner {
     RunReport report = ended.await();
     Deliveries deliveries = ended.deliveries();
     Conclusion conclusion = files.conclusion(report, deliveries);
-    if (!isSmoke() && expected == Verdict.PASSED) {
+    if (expected == Verdict.PASSED) {
       addToJob(() -> SummaryMarkdown.text(conclusion));
-    } else if (baseline.isPresent()) {
+    }
+    if (isSmoke() && baseline.isPresent()) {
       String warning = "a smoke run is not compared with the baseline: pass -Dorca.smoke=false";
       warn(warning);
       addToJob(() -> "⚠️ " + warning + "\n");
     }
-    if (isSmoke() && onlyHasToWork(conclusion.runOutcome(), expected)) {
+    if (isGoodSmokeRun(conclusion.runOutcome(), expected)) {
       // The report matters only if the test fails, and the error then links to it.
-      OrcaAssertions.assertThat(report).works(settings.failures());
-      print(smokeSummary(report, deliveries));
+      Answer answer = ended.outcome().answer();
+      print(answer.firstLine());
+      answer.warnings().forEach(OrcaRunner::warn);
       return report;
     }
-    String answer = expect(expected, conclusion);
-
-    print(answer + link);
+    print(expect(expected, conclusion) + link);
     return report;
   }
 
@@ -253,24 +247,12 @@ public final class OrcaRunner {
     return "\n  Report   " + page.toUri();
   }
 
-  /** Tells whether both verdicts depend on the figures, which mean nothing in a smoke run. */
-  private static boolean onlyHasToWork(Verdict outcome, Verdict expected) {
-    return DECIDED_BY_FIGURES.contains(outcome)
-        && DECIDED_BY_FIGURES.contains(expected)
-        && (expected == Verdict.PASSED || outcome != expected);
-  }
-
-  private static String smokeSummary(RunReport report, Deliveries deliveries) {
-    String head =
-        String.format(
-            Locale.ROOT,
-            "smoke run of %s: thresholds are not checked\n  iterations: %,d succeeded, %,d failed",
-            report.info().plan(),
-            report.iterationTotals().succeeded(),
-            report.iterationTotals().failed());
-    return Stream.concat(report.warnings().stream(), deliveries.warnings().stream())
-        .map(warning -> "\n  warning: " + warning)
-        .collect(Collectors.joining("", head, ""));
+  /** Tells whether a smoke run came as close to the expected verdict as a smoke run can. */
+  private static boolean isGoodSmokeRun(Verdict outcome, Verdict expected) {
+    return (outcome == Verdict.SMOKE_OK
+            && expected.reachedEnd()
+            && expected != Verdict.SMOKE_BROKEN)
+        || (outcome == Verdict.SMOKE_BROKEN && expected == Verdict.FAILED);
   }
 
   private static void print(String text) {

@@ -163,7 +163,7 @@ class OrcaTestTest {
 
     results.testEvents().assertStatistics(stats -> stats.succeeded(1).failed(1));
     assertThat(failure(results, "isAskedForFailures"))
-        .hasMessageContaining("expected at least one successful iteration")
+        .hasMessageStartingWith("SMOKE BROKEN")
         .hasMessageContaining("card refused");
     assertThat(published(results)).allMatch(entry -> "true".equals(entry.get("orca.smoke")));
   }
@@ -199,7 +199,7 @@ class OrcaTestTest {
     settings.put("orca.smoke.failures", "1");
     EngineExecutionResults results = run(Examples.Bad.class);
 
-    assertThat(failure(results, "fails")).hasMessageContaining("at least one successful iteration");
+    assertThat(failure(results, "fails")).hasMessageContaining("no iteration succeeded");
   }
 
   @Test

@@ -1,18 +1,17 @@
 package io.orcastrike.testkit;
 
 import io.orcastrike.api.Experimental;
-import io.orcastrike.api.internal.LeakNames;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Fault;
-import io.orcastrike.result.IterationTotals;
+import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.SmokeRules;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.assertj.core.api.AbstractAssert;
 import org.assertj.core.api.AbstractDoubleAssert;
@@ -40,9 +39,9 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
     this.failedOutcome = failedOutcome;
   }
 
-  /** Verifies that the verdict is {@link Verdict#PASSED}. */
+  /** Verifies that the verdict is {@link Verdict#PASSED}, or for a smoke run {@code SMOKE_OK}. */
   public RunReportAssert passed() {
-    return hasVerdict(Verdict.PASSED);
+    return hasVerdict(nonNullReport().info().isSmoke() ? Verdict.SMOKE_OK : Verdict.PASSED);
   }
 
   /** Verifies the verdict. */
@@ -56,50 +55,15 @@ public final class RunReportAssert extends AbstractAssert<RunReportAssert, RunRe
   }
 
   /**
-   * Verifies that the load started and ended normally, all data arrived, some iterations or
-   * requests succeeded and few failed. Ignores validity, and all thresholds but those on leaks.
+   * Verifies that the run would do as a {@linkplain io.orcastrike.core.Orca.Builder#smoke smoke
+   * run}: the load started and ended normally, all data arrived, something succeeded and little
+   * failed.
    *
    * @param maxFailures the share, 0 to 1, of iterations that may fail, and likewise of requests
    */
   public RunReportAssert works(double maxFailures) {
-    boolean ended =
-        switch (outcome()) {
-          case PASSED, FAILED, INVALID, INCONCLUSIVE -> true;
-          case INTERNAL_ERROR,
-              USAGE,
-              NO_QUORUM,
-              NOT_PREPARED,
-              NOT_COMPLETED,
-              INTERRUPTED,
-              TERMINATED ->
-              false;
-        };
-    rule(ended, "the run to start and finish normally").isComplete();
-    rule(
-        nonNullReport().thresholds().stream()
-            .filter(each -> each.state() == ThresholdResult.State.FAILED)
-            .noneMatch(each -> each.subject().equals(Optional.of(LeakNames.CHECK))),
-        "no data to leak between users");
-    IterationTotals totals = nonNullReport().iterationTotals();
-    long requests = withWarmUp(Stats::succeeded);
-    // An endless loop ends no iteration.
-    rule(
-        totals.succeeded() > 0
-            || (requests > 0 && (totals.failed() == 0 || totals.interrupted() > 0)),
-        "at least one successful iteration");
-    return fewFail(
-            totals.failed(), totals.succeeded() + totals.interrupted(), maxFailures, "iterations")
-        .fewFail(withWarmUp(Stats::failed), requests, maxFailures, "requests");
-  }
-
-  private long withWarmUp(ToLongFunction<Stats> count) {
-    return count.applyAsLong(actual.measured()) + count.applyAsLong(actual.warmUp());
-  }
-
-  private RunReportAssert fewFail(long failed, long others, double max, String what) {
-    return rule(
-        failed <= max * (failed + others),
-        "at most %s of the %s to fail".formatted(ReportDescription.percent(max), what));
+    RunOutcome asSmoke = SmokeRules.apply(nonNullReport(), maxFailures).outcome(deliveries);
+    return rule(asSmoke.passed(), "the test to work (%s)".formatted(asSmoke.answer().headline()));
   }
 
   /** Verifies that one of the verdict's reasons contains a text. */

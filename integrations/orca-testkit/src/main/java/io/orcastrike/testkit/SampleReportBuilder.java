@@ -175,7 +175,7 @@ public final class SampleReportBuilder {
     return RunReportData.builder(info, verdict)
         .validity(
             switch (verdict) {
-              case PASSED, FAILED -> Validity.AS_PLANNED;
+              case PASSED, FAILED, SMOKE_OK, SMOKE_BROKEN -> Validity.AS_PLANNED;
               case INVALID -> Validity.NOT_AS_PLANNED;
               case INCONCLUSIVE -> Validity.INCOMPLETE;
               case NO_QUORUM, NOT_PREPARED -> Validity.NO_LOAD;

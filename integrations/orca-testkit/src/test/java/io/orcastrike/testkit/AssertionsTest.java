@@ -141,7 +141,7 @@ class AssertionsTest {
             .build();
 
     assertThat(hundred).works(0.01);
-    fails(() -> assertThat(hundred).works(0)).hasMessageContaining("of the iterations to fail");
+    fails(() -> assertThat(hundred).works(0)).hasMessageContaining("iterations failed");
   }
 
   @Test
@@ -153,8 +153,7 @@ class AssertionsTest {
             .build();
 
     assertThat(caught).works(0.01);
-    fails(() -> assertThat(caught).works(0))
-        .hasMessageContaining("at most 0% of the requests to fail");
+    fails(() -> assertThat(caught).works(0)).hasMessageContaining("requests failed");
   }
 
   @Test

@@ -26,6 +26,7 @@ public record RunInfoData(
     long seed,
     double scale,
     boolean isTrial,
+    boolean isSmoke,
     double pauseScale,
     List<String> only,
     Map<String, String> parameters,

@@ -161,6 +161,9 @@ public final class RunComparer {
     addMismatch(mismatches, "plans", all, info -> '"' + info.plan() + '"');
     addMismatch(mismatches, "pause scales", all, info -> Formats.exact(info.pauseScale()));
     addMismatch(mismatches, "selections", all, info -> SelectionWords.of(info.only()));
+    if (all.stream().anyMatch(run -> run.info().isSmoke())) {
+      mismatches.add("a smoke run is too short and small to be compared");
+    }
     if (!mismatches.isEmpty()) {
       return notComparable(comparison, mismatches);
     }

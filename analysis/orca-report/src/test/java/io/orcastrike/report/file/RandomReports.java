@@ -75,7 +75,8 @@ final class RandomReports {
   }
 
   static RunReport of(long seed) {
-    return new RandomReports(seed, 4).report(Verdict.values()[(int) (seed % 11)], false);
+    return new RandomReports(seed, 4)
+        .report(Verdict.values()[(int) (seed % Verdict.values().length)], false);
   }
 
   /** A run that never began to load: nothing was measured. */

@@ -28,6 +28,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.SmokeRules;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -158,6 +159,7 @@ final class ReportAssembler {
         .seed(settings.overrides().seed())
         .scale(settings.overrides().scale())
         .isTrial(settings.overrides().steady().isPresent())
+        .isSmoke(settings.smokeFailures().isPresent())
         .pauseScale(settings.overrides().pauseScale())
         .only(settings.overrides().only())
         .parameters(masked.parameters())
@@ -191,7 +193,10 @@ final class ReportAssembler {
   RunReport build(Optional<RunningLoad> load) {
     load.ifPresent(this::addLossWarnings);
     load.ifPresent(this::addAskedWarnings);
-    return load.map(this::full).orElseGet(this::withoutLoad);
+    RunReport report = load.map(this::full).orElseGet(this::withoutLoad);
+    return report.info().isSmoke()
+        ? SmokeRules.apply(report, settings.smokeFailures().orElseThrow())
+        : report;
   }
 
   private RunReport withoutLoad() {

@@ -72,6 +72,7 @@ public final class RunResults {
   private final CostHistory costs;
   private ProbeTotals probed = ProbeTotals.none();
   private List<String> cutShort = List.of();
+  private boolean watchesThresholds = true;
 
   /**
    * Creates the results of a run.
@@ -128,9 +129,14 @@ public final class RunResults {
     target.add(totals);
   }
 
+  /** Keeps thresholds from ending the run, and out of its progress, as a smoke run needs. */
+  void ignoreThresholdsDuringLoad() {
+    watchesThresholds = false;
+  }
+
   /** Returns the first threshold that demands the run to end now. */
   public Optional<Threshold> abortDemanded() {
-    return evaluator.abortDemanded();
+    return watchesThresholds ? evaluator.abortDemanded() : Optional.empty();
   }
 
   /**
@@ -192,7 +198,7 @@ public final class RunResults {
         .recent(aggregation.recent())
         .targetSeries(target.series(target.seconds() - SHOWN_SECONDS))
         .oldestRunning(Duration.ofNanos(oldestMicros * 1_000))
-        .thresholds(evaluator.thresholds(run))
+        .thresholds(watchesThresholds ? evaluator.thresholds(run) : List.of())
         .errors(run.whole().errors())
         .checks(order().checks(run.whole().checks()))
         .counters(aggregation.counters())

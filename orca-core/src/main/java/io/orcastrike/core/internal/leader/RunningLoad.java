@@ -66,6 +66,9 @@ final class RunningLoad {
     this.mistakes = new MistakeFinder(plan.plan());
     this.intervals = new IntervalWriter(journal, team);
     this.results = new RunResults(this::plan, names(), test.settings().maxLag(), intervals::swarm);
+    if (test.settings().smokeFailures().isPresent()) {
+      results.ignoreThresholdsDuringLoad();
+    }
   }
 
   /** Adds a drone's batch. */

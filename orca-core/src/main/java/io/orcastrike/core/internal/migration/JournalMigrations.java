@@ -19,8 +19,11 @@ public final class JournalMigrations {
     forEachDrone(entry, drone -> drone.put("standstillMicros", 0));
   }
 
-  /** A drone did not yet report streaks of redirects. */
+  /** A drone did not yet report streaks of redirects, and a leader knew of no smoke runs. */
   private static void to35(ObjectNode entry) {
+    if (entry.path("settings") instanceof ObjectNode settings) {
+      settings.putIfAbsent("smokeFailures", settings.arrayNode());
+    }
     forEachDrone(entry, drone -> drone.putArray("streaks"));
   }
 

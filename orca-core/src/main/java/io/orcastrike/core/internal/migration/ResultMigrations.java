@@ -58,6 +58,9 @@ public final class ResultMigrations {
         finding.path("statements").forEach(evidence::add);
       }
     }
+    if (report.path("info") instanceof ObjectNode info) {
+      info.putIfAbsent("isSmoke", info.booleanNode(false)); // all runs had the ordinary verdicts
+    }
   }
 
   private static void comparisonTo10(ObjectNode comparison) {

@@ -11,6 +11,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 
 /**
  * The settings that a run was started with. The journal holds them {@linkplain #masked masked}.
@@ -21,6 +22,7 @@ import java.util.Map;
  * @param lock its exact files
  * @param launch how the run was started
  * @param traceUrl the template of links to traces; empty if none
+ * @param smokeFailures the share that may fail in a smoke run; empty for any other run
  * @param min how many drones must join
  * @param max how many may
  */
@@ -35,6 +37,7 @@ public record RunSettings(
     String note,
     String traceUrl,
     Duration maxLag,
+    OptionalDouble smokeFailures,
     LossPolicy losses,
     int min,
     int max) {

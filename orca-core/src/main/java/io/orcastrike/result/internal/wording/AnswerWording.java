@@ -50,7 +50,7 @@ public final class AnswerWording {
     this.symptoms = symptoms;
     this.deliveries = deliveries;
     report = symptoms.report();
-    plan = report.info().plan();
+    plan = (report.info().isSmoke() ? "the smoke run of " : "") + report.info().plan();
     breaches = symptoms.breaches();
     trust = symptoms.trust();
     reasons = symptoms.faults().reasons().stream().filter(each -> each.part() == Part.WHY).toList();
@@ -67,7 +67,7 @@ public final class AnswerWording {
     Headline headline = headline();
     List<String> allWarnings = warningTexts();
     return new Answer(
-        Formats.words(outcome) + (outcome == Verdict.PASSED ? qualifier(allWarnings) : ""),
+        Formats.words(outcome) + (outcome.exitCode() == 0 ? qualifier(allWarnings) : ""),
         headline.text(),
         without(headline.inHeadline(), reasonTexts()),
         new CauseWording(symptoms).lines(),
@@ -111,6 +111,9 @@ public final class AnswerWording {
           breaches.all().isEmpty() || symptoms.wasOnlyAbandoned()
               ? because(none, withoutBreach())
               : new Headline(new FailureHeadline(report, breaches, symptoms.failures()).text());
+      case SMOKE_OK -> worked();
+      case SMOKE_BROKEN ->
+          because(plan + " did not work", breaches.worst().map(Breach::clause).orElse("it failed"));
       case INVALID -> new Headline(none + ": " + trust.shortfall());
       case INCONCLUSIVE -> new Headline(none + ": data is missing that could change the verdict");
       case NO_QUORUM -> because(none, "too few drones joined");
@@ -141,6 +144,13 @@ public final class AnswerWording {
     String lead = plan + " stayed within " + limits + load;
     Optional<String> warning = unjudgedFailures(report).or(() -> shortFirst(warningTexts()));
     return new Headline(lead + warning.map(", but "::concat).orElse(""), warning);
+  }
+
+  private Headline worked() {
+    long failed = report.measured().failed() + report.warmUp().failed();
+    long all = report.measured().count() + report.warmUp().count();
+    return new Headline(
+        "%s worked: %s requests failed".formatted(plan, FaultWording.of(failed, all)));
   }
 
   /** Names the failures that the first line of a pass must name, however long that makes it. */

@@ -130,6 +130,13 @@ public record FaultWording(int drones) {
               plural(it.thresholds().size(), "threshold"), String.join(", ", it.thresholds()));
       case Fault.NothingMeasured it ->
           say("nothing was measured: no request began and ended after the warm-up");
+      case Fault.TooManyFailures it ->
+          say(
+              "%s %s failed%s",
+              of(it.failed(), it.total()),
+              it.ofIterations() ? "iterations" : "requests",
+              it.limit() > 0 ? ", limit " + percent(it.limit()) : "");
+      case Fault.NothingSucceeded it -> say("no iteration succeeded");
       case Fault.StepFailed it when it.place().step().isEmpty() ->
           say("%s requests of %s failed", of(it.failed(), it.total()), place(it.place()));
       case Fault.StepFailed it ->

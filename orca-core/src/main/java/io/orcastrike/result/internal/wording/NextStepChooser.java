@@ -73,6 +73,8 @@ public final class NextStepChooser {
     return switch (report.verdict()) {
       case PASSED -> afterPass(warnings);
       case FAILED -> join(afterFailure(), howToAllow());
+      case SMOKE_OK -> say("to judge the service, run the whole load, as with -Dorca.smoke=false");
+      case SMOKE_BROKEN -> failures.wasUnreachable() ? CHECK_ADDRESS : afterFailure();
       case INVALID ->
           join(
               symptoms.trust().remedy(),

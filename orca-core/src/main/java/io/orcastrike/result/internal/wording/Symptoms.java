@@ -143,11 +143,13 @@ public record Symptoms(
         .flatMap(Breach::requests);
   }
 
-  /** Returns the most frequent kinds of errors in the requests that broke a threshold on errors. */
+  /** Returns the most frequent kinds of errors that broke a threshold on errors, or a smoke run. */
   List<ErrorGroup> errors() {
     Set<List<Object>> kinds = new HashSet<>();
-    return failures
-        .behind(breaches.failed().stream().flatMap(each -> each.worst().faults().stream()).toList())
+    List<Fault> faults =
+        breaches.failed().stream().flatMap(each -> each.worst().faults().stream()).toList();
+    boolean isSmokeBroken = report.verdict() == Verdict.SMOKE_BROKEN;
+    return (isSmokeBroken ? report.errors().stream() : failures.behind(faults))
         .filter(each -> kinds.add(List.of(each.key().type(), each.key().status())))
         .limit(MAX_ERRORS)
         .toList();

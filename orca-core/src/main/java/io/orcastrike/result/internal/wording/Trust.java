@@ -43,6 +43,7 @@ public record Trust(RunReport report) {
 
   public boolean isReliable() {
     return isUsable()
+        && !report.info().isSmoke()
         && report.validity() == Validity.AS_PLANNED
         && doubts().isEmpty()
         && !waitedForPool();
@@ -96,6 +97,9 @@ public record Trust(RunReport report) {
   }
 
   private List<String> clauses(String bestCase) {
+    if (report.info().isSmoke() && isUsable()) {
+      return List.of("a smoke run does not judge the speed of the service");
+    }
     List<ReportedFault> doubts = doubts();
     List<String> clauses = new ArrayList<>(lateness().stream().toList());
     clauses.addAll(Texts.few(doubts.stream().map(ReportedFault::text).toList()));

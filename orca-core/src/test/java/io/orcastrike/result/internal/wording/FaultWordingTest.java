@@ -47,6 +47,8 @@ class FaultWordingTest {
           new Fault.DefaultExceeded(SLOW),
           new Fault.ThresholdsOmitted(List.of("p95 < 5 ms")),
           new Fault.NothingMeasured(),
+          new Fault.TooManyFailures(9, 15, true, 0.05),
+          new Fault.NothingSucceeded(),
           new Fault.StepFailed(PAY, 9, 15, RESET, Optional.of(SINCE)),
           new Fault.IterationsFailed(
               new Fault.Place("a", "", false), "Shop.java:31", 9, 15, RESET, Optional.of(SINCE)),

@@ -37,8 +37,10 @@ final class ChatText {
 
   private static String mark(RunOutcome outcome) {
     return switch (outcome.report().verdict()) {
-      case PASSED -> outcome.passed() ? "✅" : "❌"; // a baseline or a required sink can fail it
-      case FAILED, NOT_COMPLETED, NO_QUORUM, NOT_PREPARED, USAGE, INTERNAL_ERROR -> "❌";
+      case PASSED, SMOKE_OK ->
+          outcome.passed() ? "✅" : "❌"; // a baseline or a required sink can fail it
+      case FAILED, SMOKE_BROKEN, NOT_COMPLETED, NO_QUORUM, NOT_PREPARED, USAGE, INTERNAL_ERROR ->
+          "❌";
       case INVALID, INCONCLUSIVE, INTERRUPTED, TERMINATED -> "⚠️";
     };
   }

@@ -156,6 +156,9 @@ public record ConclusionAnswer(Conclusion run) {
   }
 
   private Optional<String> whyNotCompared() {
+    if (run.report().info().isSmoke()) {
+      return Optional.of("it is a smoke run");
+    }
     if (run.deliveries().failed()) {
       return Optional.of("its results were not delivered");
     }

@@ -61,7 +61,7 @@ public final class RunAnswer {
     return new StyledAnswer(
         StatusStyle.of(outcome),
         Formats.words(outcome),
-        outcome == Verdict.PASSED,
+        outcome.exitCode() == 0,
         plain.headline(),
         words.headline().inHeadline(),
         tested(),

@@ -84,7 +84,15 @@ public record TrialEvaluator(Plan plan, Journey journey) {
               trial(load, report, behind.isEmpty() ? Outcome.PASSED : Outcome.FAILED, behind));
       case FAILED -> Optional.of(trial(load, report, Outcome.FAILED, reasons));
       case INCONCLUSIVE, INVALID -> Optional.of(trial(load, report, Outcome.INVALID, reasons));
-      case INTERNAL_ERROR, USAGE, NO_QUORUM, NOT_PREPARED, NOT_COMPLETED, INTERRUPTED, TERMINATED ->
+      case INTERNAL_ERROR,
+          USAGE,
+          NO_QUORUM,
+          NOT_PREPARED,
+          NOT_COMPLETED,
+          INTERRUPTED,
+          TERMINATED,
+          SMOKE_OK,
+          SMOKE_BROKEN ->
           Optional.empty();
     };
   }

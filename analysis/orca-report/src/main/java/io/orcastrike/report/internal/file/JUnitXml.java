@@ -34,12 +34,13 @@ public final class JUnitXml {
     String text = AnswerText.plain(new ConclusionAnswer(run).answer());
     Result verdict =
         switch (run.runOutcome()) {
-          case PASSED -> Result.PASSED;
-          case FAILED -> Result.FAILURE;
+          case PASSED, SMOKE_OK -> Result.PASSED;
+          case FAILED, SMOKE_BROKEN -> Result.FAILURE;
           default -> Result.ERROR;
         };
     // Only the verdict has the run's duration, since build servers sum the times.
-    cases.add(new Case("verdict", seconds(report), verdict, "verdict", text));
+    String name = report.info().isSmoke() ? "smoke run" : "verdict";
+    cases.add(new Case(name, seconds(report), verdict, "verdict", text));
     if (run.isUnstored()) {
       cases.add(new Case("baseline", NO_TIME, Result.ERROR, "baseline", text));
     } else if (run.baseline().filter(BaselineResult::rejects).isPresent()) {

@@ -20,8 +20,9 @@ public enum StatusStyle {
 
   public static StatusStyle of(Verdict verdict) {
     return switch (verdict) {
-      case PASSED -> GOOD;
-      case INTERNAL_ERROR, USAGE, NO_QUORUM, NOT_PREPARED, NOT_COMPLETED, FAILED -> BAD;
+      case PASSED, SMOKE_OK -> GOOD;
+      case INTERNAL_ERROR, USAGE, NO_QUORUM, NOT_PREPARED, NOT_COMPLETED, FAILED, SMOKE_BROKEN ->
+          BAD;
       case INVALID, INCONCLUSIVE, INTERRUPTED, TERMINATED -> DOUBTFUL;
     };
   }

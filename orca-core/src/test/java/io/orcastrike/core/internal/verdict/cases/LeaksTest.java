@@ -19,6 +19,7 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.SmokeRules;
 import java.util.function.LongPredicate;
 
 /** Runs that look for leaks, as a client with {@code requireNoLeaks()} does. */
@@ -48,6 +49,14 @@ class LeaksTest extends Cases {
 
     assertThat(assertFails(drones, Kind.CHECK_RATE).loadAnswer().firstLine())
         .contains("leaked data", "failed 1 of 90 times");
+  }
+
+  @Case
+  void breaksASmokeRunAlthoughItAllowsErrors(int drones) throws Exception {
+    leakIn(number -> number == IN_WARM_UP);
+
+    assertThat(SmokeRules.apply(assertFails(drones, Kind.CHECK_RATE), 1).verdict())
+        .isEqualTo(Verdict.SMOKE_BROKEN);
   }
 
   @Case
