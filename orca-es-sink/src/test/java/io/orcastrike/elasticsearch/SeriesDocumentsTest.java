@@ -88,9 +88,9 @@ class SeriesDocumentsTest {
   void summarizesRequestsOfRunAndScenarios() throws IOException {
     RunReport failed = SampleReports.failed();
 
-    assertThat(sum(failed, "/orca/summary/kind", "run", "/orca/requests/error_rate"))
+    assertThat(sum(failed, "/orca/summary/kind", "load", "/orca/requests/error_rate"))
         .isEqualTo(3.0 / 2_003);
-    assertThat(sum(failed, "/orca/summary/kind", "run", "/orca/requests/throughput"))
+    assertThat(sum(failed, "/orca/summary/kind", "load", "/orca/requests/throughput"))
         .isEqualTo(100);
     assertThat(sum(failed, "/orca/scenario", "shop-1", "/orca/requests/throughput")).isEqualTo(50);
   }
