@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 public final class ResultMigrations {
   public static final Migrations RESULT = new Migrations(9, List.of(ResultMigrations::to10));
 
-  public static final Migrations HISTORY = new Migrations(9, List.of(record -> {}));
+  public static final Migrations HISTORY = new Migrations(9, List.of(SecretsOfFormat9::maskRecord));
 
   private static final Pattern SCHEMA = Pattern.compile("orca\\.result/(\\d{1,9})");
 

@@ -16,7 +16,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Masks the secret parameters that a result of format 9 holds in clear, as a new run does. */
+/** Masks the secrets that a result of format 9 holds in clear, as a new run does. */
 final class SecretsOfFormat9 {
   /** Finds sentences and URLs. Ids, times and histograms might contain a short secret by chance. */
   private static final Pattern PROSE = Pattern.compile("[\\s\"?]");
@@ -35,6 +35,14 @@ final class SecretsOfFormat9 {
     secrets.maskRun(result.at("/baseline/reference"));
     secrets.maskChanges(result.path("baseline"));
     secrets.maskEverywhere(result);
+  }
+
+  /** A record of a history lacks the parameters, so only a name can give a secret away. */
+  static void maskRecord(ObjectNode record) {
+    if (record.has("reason")) {
+      record.set("reason", replace(record.get("reason"), SecretsOfFormat9::maskFields));
+    }
+    replace(record.path("measures"), text -> text.contains("?") ? maskFields(text) : text);
   }
 
   private void maskRun(JsonNode report) {
@@ -57,7 +65,11 @@ final class SecretsOfFormat9 {
   }
 
   private String maskQuote(String text) {
-    return Tokens.maskNamed(text, UnaryOperator.identity(), List.of(), values);
+    return maskFields(Tokens.maskNamed(text, UnaryOperator.identity(), List.of(), values));
+  }
+
+  private static String maskFields(String text) {
+    return Tokens.mask(text, UnaryOperator.identity(), List.of());
   }
 
   /** A change also holds the value of a stored run that the result does not include. */

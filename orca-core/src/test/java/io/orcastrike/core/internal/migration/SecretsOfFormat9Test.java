@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
@@ -24,6 +25,33 @@ class SecretsOfFormat9Test {
         .doesNotContain("N3w", "4711")
         .contains("\"password\":\"***\"", "\"max-tokens\":\"200\"", "'password=***' --seed 1")
         .contains("status 422: *** is too short", "*** has expired");
+  }
+
+  @Test
+  void masksWhatAnErrorRepeatsUnderTheNameOfASecret() throws IOException {
+    ObjectNode result =
+        masked(
+            """
+            {"baseline": {"reference": {"errors": [{"response": "no cart for JSESSIONID=A1B2"}]}}}
+            """);
+
+    assertThat(result.findValuesAsText("response")).containsExactly("no cart for JSESSIONID=***");
+  }
+
+  @Test
+  void masksTheHeadlineAndTheRequestsOfARecord() throws IOException {
+    JsonNode record =
+        new JsonMapper()
+            .readTree(
+                """
+                {"reason": "GET /in?pw=a1 got slower",
+                 "measures": [{"subject": "GET /in?pw=a1"}, {"subject": "with pin=4"}]}
+                """);
+
+    ResultMigrations.HISTORY.upgrade(record, 9);
+
+    assertThat(record.path("reason").asText()).isEqualTo("GET /in?pw=*** got slower");
+    assertThat(record.findValuesAsText("subject")).containsExactly("GET /in?pw=***", "with pin=4");
   }
 
   @Test
