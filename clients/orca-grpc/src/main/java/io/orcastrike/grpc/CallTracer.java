@@ -101,7 +101,7 @@ final class CallTracer extends ClientStreamTracer.Factory {
   /** Only now do the headers include those of interceptors and call credentials. */
   private void maskTokens(Metadata sent) {
     for (String name : sent.keys()) {
-      if (Tokens.isName(name)) {
+      if (Tokens.isName(name) && !name.endsWith(Metadata.BINARY_HEADER_SUFFIX)) {
         var key = Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
         for (String value : Objects.requireNonNull(sent.getAll(key))) {
           Tokens.inHeader(name, value).ifPresent(iteration::maskToken);

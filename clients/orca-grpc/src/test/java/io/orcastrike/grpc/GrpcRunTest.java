@@ -327,9 +327,9 @@ class GrpcRunTest {
   @Test
   @Tag("slow")
   void masksTheTokensOfHeadersInterceptorsAndCredentialsInErrors() throws Exception {
-    var interceptor =
-        MetadataUtils.newAttachHeadersInterceptor(
-            CallSettings.with(new Metadata(), "x-api-key", "abracadabra"));
+    Metadata attached = CallSettings.with(new Metadata(), "x-api-key", "abracadabra");
+    attached.put(Metadata.Key.of("password-bin", Metadata.BINARY_BYTE_MARSHALLER), new byte[1]);
+    var interceptor = MetadataUtils.newAttachHeadersInterceptor(attached);
     var credentials =
         new CallCredentials() {
           @Override

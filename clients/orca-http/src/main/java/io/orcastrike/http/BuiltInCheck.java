@@ -85,10 +85,10 @@ record BuiltInCheck(
     return String.format(Locale.ROOT, "was not found in %,d bytes", response.body().length);
   }
 
-  /** Describes the value of a field, unless its name says that it is a token. */
+  /** Describes the value of a field, unless it is a secret. */
   static String was(String name, Optional<String> value) {
     return value
-        .map(text -> "was " + (Tokens.isName(name) ? Tokens.MASK : shortened(text)))
+        .map(text -> "was " + (Tokens.isSecret(name, text) ? Tokens.MASK : shortened(text)))
         .orElse("was missing");
   }
 

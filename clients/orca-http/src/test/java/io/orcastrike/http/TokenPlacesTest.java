@@ -212,6 +212,27 @@ class TokenPlacesTest {
   }
 
   @Test
+  void keepsASettingWithTheNameOfASecretInTheReferer() throws Exception {
+    target.on("/page", each -> Target.answer(each, 200, "<form action=/b></form>"));
+
+    user.submit(user.get("/page?auth=sso&resetPassword=true&pin=4711").page().form("form"));
+
+    assertThat(target.asked().get(1).header("Referer"))
+        .isEqualTo(target.url() + "/page?auth=sso&resetPassword=true");
+  }
+
+  @Test
+  void quotesASwitchWithTheNameOfASecret() {
+    target.on("/me", each -> Target.answer(each, 200, "{\"hasPassword\": false, \"pin\": 4711}"));
+
+    assertThatThrownBy(
+            () -> user.step("me").require(HttpCheck.json("/hasPassword", true)).get("/me"))
+        .hasMessageContaining("was false");
+    assertThatThrownBy(() -> user.step("me").require(HttpCheck.json("/pin", 1)).get("/me"))
+        .hasMessageContaining("was ***");
+  }
+
+  @Test
   void submitsAFormWithoutAnActionToTheWholeAddressOfItsPage() throws Exception {
     target.on("/page", each -> Target.answer(each, 200, "<form method=post></form>"));
     Form form = call("query").get("/page?id_token=a").page().form("form");

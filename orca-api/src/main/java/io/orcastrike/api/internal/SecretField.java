@@ -20,7 +20,8 @@ record SecretField(String value, int start, boolean isMessage) {
   private static final Pattern NAME =
       Pattern.compile(
           "(?<=<|name=)[\\w:.-]++(?=[\\s>])"
-              + "|(?<![\\w.\\[\\]-]|%5[BD])(?:[\\w.\\[\\]-]++|%5[BD])++(?=[\\\\\"'=]|\\s*+:|%3D)");
+              + "|(?<![\\w.\\[\\]-]|%5[BD]|%(?=5[BD]))"
+              + "(?:[\\w.\\[\\]-]++|%5[BD])++(?=[\\\\\"'=]|\\s*+:|%3D)");
 
   private static final String SCHEME = "(?:(?i:Bearer|Basic|Token|ApiKey) )?";
 
@@ -55,7 +56,10 @@ record SecretField(String value, int start, boolean isMessage) {
   /** The names of what a server issues, which is hidden even if it looks like a word. */
   private static final Pattern TOKEN = Pattern.compile("(?i)(?:token|jwt|key)$");
 
-  private static final Pattern SPACE = Pattern.compile("\\s");
+  /** White space, or a script that needs none between its words. */
+  private static final Pattern SENTENCE =
+      Pattern.compile("[\\s\\p{IsHan}\\p{IsHiragana}\\p{IsKatakana}\\p{IsThai}]");
+
   private static final Pattern COUNT = Pattern.compile("\\d{1,2}");
 
   private static List<Pattern> patterns(String... forms) {
@@ -98,7 +102,7 @@ record SecretField(String value, int start, boolean isMessage) {
 
   private static boolean isMessage(Matcher found, boolean mayBeWord) {
     String value = found.group(1);
-    return SPACE.matcher(value).find()
+    return SENTENCE.matcher(value).find()
         || COUNT.matcher(value).matches()
         || (mayBeWord && WORD.matcher(value).matches() && !found.group().contains("Bearer "));
   }

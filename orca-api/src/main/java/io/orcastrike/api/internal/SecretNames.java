@@ -19,14 +19,16 @@ public final class SecretNames {
   private static final String PASSWORD = "passw(?:or)?[dt]|pass_phrase|pass_code|pwd";
   private static final String SHORT_PASSWORD = "(?<!by|com)pass|~pw|~pin";
   private static final String KEY =
-      "token|secret|credentials?|~auth|authorization|jwt|bearer|sess(?:ion)?_id|cookie"
+      "token|secret|credentials?|(?:~auth|authorization)(?:_header)?|jwt|bearer|cookie"
+          + "|sess(?:ion)?_id"
           + "|(?:api|access|account|app|auth|client|encryption|hmac|license|master|private|refresh"
           + "|security|session|signing|ssh|subscription)_key|^x-.*-key";
   private static final String CARD_OR_CODE =
       "(?:card|~cc)_(?:number|num|no)|(?:credit|debit)_card|card\\]?\\[number|cv[vc]"
           + "|~[th]?otp|(?:card|security|verification|one_time|mfa|2fa|two_factor|sms)_code";
   private static final String END =
-      "(?:_(?:key|value|code|confirm\\w*|repeat|again|\\d++)){0,3}]?$";
+      "(?:_(?:key|value|code|confirm\\w*|repeat|again|\\d++"
+          + "|admin|dev|test|qa|staging|prod(?:uction)?)){0,3}]?$";
 
   private static final Pattern PASSWORDS = compile(PASSWORD + "|(?:" + SHORT_PASSWORD + ")" + END);
   private static final Pattern KEYS = compile("(?:" + KEY + ")" + END);

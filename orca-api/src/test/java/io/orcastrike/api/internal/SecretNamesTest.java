@@ -16,6 +16,7 @@ class SecretNamesTest {
         APIKEY X-Api-Key clientSecret AWS_SECRET_ACCESS_KEY secret_key accessToken token token2 jwt
         privateKey signing-key credentials basicAuth Authorization JSESSIONID sessionCookie
         cardNumber card[number] cc-number creditCard cvv cvv2 card_cvc securityCode otp otpCode TOTP
+        API_KEY_PROD clientSecretStaging token.admin authHeader
         """;
 
     assertThat(names.split("\\s+")).allMatch(SecretNames::isSecret);
@@ -28,7 +29,7 @@ class SecretNamesTest {
         max-tokens maxToken tokens passwordLength passwordlength PASSWORD_MIN_LENGTH password-file
         wrongPasswordShare passwordResetRate tokenUrl token_type pageToken secretName apiKeyHeader
         key cacheKey partition-key Idempotency-Key passRate passengers bypass compass spin pinned
-        author oauth authUrl sessions cardType cards japan footprint statusCode zipCode
+        author oauth authUrl sessions cardType cards japan footprint statusCode zipCode tokenProduct
         """;
 
     assertThat(names.split("\\s+")).noneMatch(SecretNames::isSecret);

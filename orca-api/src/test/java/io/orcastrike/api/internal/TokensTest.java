@@ -70,6 +70,14 @@ class TokensTest {
   }
 
   @Test
+  @Timeout(10)
+  void readsALongNameWithEncodedBracketsOnce() {
+    String text = "a%5B0%5D".repeat(30_000);
+
+    assertThat(mask(text)).isEqualTo(text);
+  }
+
+  @Test
   void masksAJwtAnywhere() {
     assertThat(mask("bad eyJhbGc.eyJzdW.x-y_z, or Bearer%20eyJh.e30."))
         .isEqualTo("bad ***, or Bearer%20***");
@@ -94,6 +102,7 @@ class TokensTest {
         "{\"password\": \"too_short\", \"cvv\": \"Required\", \"otp\": [\"has expired\"]}",
         "{\"passwordLength\": 128, \"auth\": \"FAILED\"} Wrong password: try again",
         "GET /login?auth=basic&rememberPassword=true",
+        "{\"password\": \"密码不能为空\"}",
         "cannot read keyJson",
         "GET /items?pageToken={page}"
       })

@@ -156,9 +156,13 @@ public record TokenMask(
     }
     List<String> others =
         Stream.of(url.substring(path.length() + 1).split("&", -1))
-            .filter(each -> !findsKnown(each) && !Tokens.isName(each.split("=", 2)[0]))
+            .filter(each -> !findsKnown(each) && !isToken(each.split("=", 2)))
             .toList();
     return others.isEmpty() ? path : path + "?" + String.join("&", others);
+  }
+
+  private static boolean isToken(String[] parameter) {
+    return Tokens.isSecret(parameter[0], parameter.length > 1 ? parameter[1] : "");
   }
 
   /** Returns the start of a body, or of each part of a form, unless it is a file or a stream. */
