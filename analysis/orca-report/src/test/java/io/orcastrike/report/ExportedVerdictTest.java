@@ -3,12 +3,15 @@ package io.orcastrike.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.core.internal.export.CommonMetrics;
+import io.orcastrike.report.compare.BaselineResult;
+import io.orcastrike.report.compare.BaselineResult.Storage;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.compare.SimulatedRun;
 import io.orcastrike.report.internal.answer.ConclusionAnswer;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +50,25 @@ class ExportedVerdictTest {
     Files.writeString(folder.resolve(report.info().plan() + "--1.json"), "{");
 
     assertWord(baseline().check(report), "NOT COMPARABLE", "not_comparable");
+    assertWord(baseline().accepting().check(report), "ACCEPTED", "accepted");
+  }
+
+  @Test
+  void isWorseOrFailedAsTheAnswerOfAFailedRunSays() {
+    baseline().check(run(1).report());
+    RunReport worse = run(2).errors(0.04).verdict(Verdict.FAILED).report();
+    RunReport other = run(3).parameter("users", "5").verdict(Verdict.FAILED).report();
+
+    assertWord(baseline().accepting().check(worse), "WORSE", "worse");
+    assertWord(baseline().readOnly().check(other), "FAILED", "failed");
+  }
+
+  @Test
+  void isNotCompletedIfTheBaselineCannotBeWritten() {
+    Conclusion run = baseline().check(run(1).report());
+    BaselineResult unstored = run.baseline().orElseThrow().withStorage(Storage.WRITE_FAILED);
+
+    assertWord(run.withBaseline(unstored), "NOT COMPLETED", "not_completed");
   }
 
   @Test

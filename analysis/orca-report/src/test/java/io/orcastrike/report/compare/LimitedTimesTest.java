@@ -16,12 +16,16 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.leader.SimulatedRun;
 import io.orcastrike.report.Baseline;
+import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.TextSummary;
 import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.report.file.ResultJson;
+import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Tag;
@@ -105,6 +109,22 @@ class LimitedTimesTest {
 
     assertThat(comparison.outcome()).isEqualTo(outcome);
     assertThat(changed(comparison)).allMatch(it -> it.startsWith("p95 of \"" + name + "\""));
+  }
+
+  @Test
+  void showsAWorseCustomTimingInEveryFile(@TempDir Path folder) throws Exception {
+    Threshold limit = percentileOf("delay ms", 99).below(250);
+    Baseline baseline = Baseline.in(folder.resolve("kept"));
+    baseline.check(run(limit, it -> it.record("delay ms", 20)));
+
+    ResultFiles.in(folder)
+        .against(baseline)
+        .conclude(run(limit, it -> it.record("delay ms", 200)), Deliveries.NONE);
+
+    assertThat(ResultJson.read(folder.resolve("result.json")).exitCode()).isEqualTo(99);
+    for (String name : List.of("report.html", "history.html", "summary.md", "junit.xml")) {
+      assertThat(folder.resolve(name)).content().contains("delay ms", "rose from 20.0 to 200");
+    }
   }
 
   @Test

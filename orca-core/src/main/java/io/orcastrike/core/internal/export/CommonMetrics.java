@@ -17,7 +17,6 @@ import io.orcastrike.result.internal.wording.ReportedFaults;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -25,9 +24,6 @@ import java.util.TreeMap;
 public final class CommonMetrics {
   private static final String ITERATION = "{iteration}";
   private static final String CONNECTION = "{connection}";
-
-  /** How a run that passed compares with its baseline. An alert must not take these for news. */
-  private static final Set<String> PASSES = Set.of("better", "no_clear_change");
 
   private final MetricWriter out;
 
@@ -201,11 +197,10 @@ public final class CommonMetrics {
     return all;
   }
 
-  /** Returns an outcome without its qualifier, such as {@code not_comparable}. */
+  /** Returns an outcome as the value of an attribute, such as {@code not_comparable}. */
   public static String word(RunOutcome outcome) {
-    String word = outcome.answer().outcome().split(",", 2)[0];
-    word = word.toLowerCase(Locale.ROOT).replace(' ', '_');
-    return PASSES.contains(word) ? word(Verdict.PASSED) : word;
+    Verdict own = outcome.deliveries().outcome(outcome.report());
+    return outcome.baselineVerdict().map(CommonMetrics::word).orElse(word(own));
   }
 
   /** Returns a constant as the value of an attribute. */

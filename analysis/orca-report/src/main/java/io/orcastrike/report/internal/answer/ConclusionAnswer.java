@@ -9,6 +9,7 @@ import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.RunOutcome;
+import io.orcastrike.result.RunOutcome.BaselineVerdict;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.NextSteps;
 import java.util.List;
@@ -26,7 +27,30 @@ public record ConclusionAnswer(Conclusion run) {
 
   /** Returns the answer with the exit code, as an application gets them. */
   public RunOutcome outcome() {
-    return new RunOutcome(run.exitCode(), answer().plain(), run.report(), run.deliveries());
+    return new RunOutcome(
+        run.exitCode(), answer().plain(), run.report(), run.deliveries(), baselineVerdict());
+  }
+
+  private Optional<BaselineVerdict> baselineVerdict() {
+    if (run.isUnstored()) {
+      return Optional.of(BaselineVerdict.NOT_COMPLETED);
+    }
+    return run.baseline()
+        .filter(any -> run.runOutcome() == Verdict.PASSED || isComparisonDecisive())
+        .flatMap(ConclusionAnswer::objection);
+  }
+
+  private static Optional<BaselineVerdict> objection(BaselineResult result) {
+    return result
+        .outcome()
+        .flatMap(
+            outcome ->
+                switch (outcome) {
+                  case BETTER, NOISE -> Optional.empty();
+                  case WORSE -> Optional.of(BaselineVerdict.WORSE);
+                  case NOT_COMPARABLE -> Optional.of(BaselineVerdict.NOT_COMPARABLE);
+                })
+        .map(verdict -> result.accepted() ? BaselineVerdict.ACCEPTED : verdict);
   }
 
   private StyledAnswer withBaseline(BaselineResult result) {
