@@ -251,7 +251,7 @@ class HttpRunTest {
     assertThat(report.loadAnswer().toString())
         .contains("leaked data", "account \"ann\" got the mark of account \"bob\"");
     assertThatThrownBy(() -> OrcaAssertions.assertThat(report).works(1))
-        .hasMessageContaining("no data to leak between users");
+        .hasMessageContaining("did not work: check \"no leaks\" failed");
   }
 
   @ParameterizedTest
