@@ -81,14 +81,17 @@ public interface Progress {
   @Experimental
   List<ErrorGroup> errors();
 
-  /** Returns the checks up to now, excluding warm-up. */
+  /** Returns the checks up to now. Only {@code no leaks} includes the warm-up. */
   @Experimental
   List<CheckResult> checks();
 
   /** Returns the custom counters up to now, excluding warm-up. */
   Map<String, Long> counters();
 
-  /** Returns the custom distributions and shares up to now, excluding warm-up. */
+  /**
+   * Returns the custom distributions and shares up to now. Only {@code own marks seen} includes the
+   * warm-up.
+   */
   @Experimental
   Map<String, CustomValues> distributions();
 

@@ -143,7 +143,7 @@ public interface RunReport {
   /** Returns the custom counters, summed over the swarm, excluding warm-up. */
   Map<String, Long> counters();
 
-  /** Returns the custom distributions and shares, excluding warm-up. */
+  /** Returns the custom distributions and shares. Only "own marks seen" includes the warm-up. */
   @Experimental
   Map<String, CustomValues> distributions();
 

@@ -31,11 +31,11 @@ import java.util.stream.Stream;
  * @param longest the longest successful iteration of each scenario
  * @param unfinished how many iterations were ended after the load
  * @param journeys the order of the steps, for each scenario that has new ones
- * @param checks check results, excluding warm-up
+ * @param checks check results, excluding warm-up except for leaks
  * @param connections sockets and streams, excluding those that ended within the warm-up
  * @param redirects successful requests that were redirected, excluding warm-up
  * @param counters custom counters, excluding warm-up
- * @param distributions custom distributions, excluding warm-up
+ * @param distributions custom distributions, excluding warm-up except for own marks
  * @param errors by group
  * @param slowest iterations among their scenario's slowest on the drone so far, traced and untraced
  *     ones apart, excluding warm-up
