@@ -43,6 +43,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -472,7 +473,9 @@ class HttpRunTest {
     RunReport report = run(iterations(10), body, errorRate().below(0.7));
 
     assertThat(report.loadAnswer().outcome()).isEqualTo("PASSED");
-    assertThat(report.checks()).singleElement().returns(5L, CheckResult::failedWithRequest);
+    assertThat(report.checks())
+        .singleElement()
+        .returns(OptionalLong.of(5), CheckResult::failedWithRequest);
   }
 
   @Test
