@@ -44,6 +44,12 @@ public final class SecretNames {
   private static final Pattern SETTING =
       Pattern.compile("|true|false|[\\w./-]+\\.(?:csv|json|pem|p12|jks)");
 
+  /** A key of any kind, such as {@code stripe-key}, is a secret if its value looks generated. */
+  private static final Pattern ANY_KEY = compile("(?<=.)~keys?" + END);
+
+  private static final Pattern GENERATED =
+      Pattern.compile("(?=.*\\d)(?=.*[A-Za-z0-9]{16})[\\w+/=,-]{20,4000}");
+
   private static final Pattern ARGUMENT =
       Pattern.compile("(?s)(?:--param=|-Dorca\\.param\\.)?+([^=]+)=(.*)");
 
@@ -86,8 +92,12 @@ public final class SecretNames {
    * Tells whether a named value is a secret, unlike {@code useToken=true} or {@code auth=basic}.
    */
   public static boolean isSecret(String name, String value) {
-    return isSecret(name)
-        && !SETTING.matcher(value).matches()
+    if (!isSecret(name)) {
+      return GENERATED.matcher(value).matches()
+          && ANY_KEY.matcher(name).find()
+          && !isDescription(name);
+    }
+    return !SETTING.matcher(value).matches()
         && !(name.equalsIgnoreCase("auth") && value.matches("[a-z]{1,8}2?"));
   }
 

@@ -58,7 +58,7 @@ public final class Tokens {
 
   /** Tells whether a header or a field holds a token. */
   public static boolean isSecret(String name, String value) {
-    return SecretNames.isSecret(name, value) || endsInToken(name);
+    return (SecretNames.isSecret(name) && SecretNames.isSecret(name, value)) || endsInToken(name);
   }
 
   private static boolean endsInToken(String name) {

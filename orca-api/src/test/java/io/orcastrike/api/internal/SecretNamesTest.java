@@ -47,6 +47,18 @@ class SecretNamesTest {
   }
 
   @Test
+  void masksAnyKeyWhoseValueLooksGenerated() {
+    String key = "sk-a1B2c3D4e5F6g7H8i9J0";
+    var plain = Map.of("sort-key", "created_at_descending", "cacheKey", "item-7", "monkey", key);
+
+    assertThat(SecretNames.masked(plain)).isEqualTo(plain);
+    assertThat(
+            SecretNames.masked(Map.of("OPENAI_KEY", key, "stripeKey", key, "api-keys", key))
+                .values())
+        .containsOnly("***");
+  }
+
+  @Test
   void masksASecretWithinOtherParametersUnlessItIsAWord() {
     assertThat(SecretNames.masked(Map.of("token", "a1b2c3", "url", "/a1b2c3/test", "pw", "test")))
         .containsEntry("url", "/***/test");

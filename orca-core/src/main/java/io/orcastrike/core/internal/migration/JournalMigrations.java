@@ -19,16 +19,24 @@ public final class JournalMigrations {
     forEachDrone(entry, drone -> drone.put("standstillMicros", 0));
   }
 
-  /** A drone did not yet report streaks of redirects, and a leader knew of no smoke runs. */
+  /**
+   * A drone did not yet report streaks of redirects, or mask the passwords that an error repeats. A
+   * leader knew of no smoke runs.
+   */
   private static void to35(ObjectNode entry) {
     if (entry.path("settings") instanceof ObjectNode settings) {
       settings.putIfAbsent("smokeFailures", settings.arrayNode());
     }
     forEachDrone(entry, drone -> drone.putArray("streaks"));
+    snapshots(entry).forEach(SecretsOfFormat9::maskSnapshot);
+  }
+
+  private static List<JsonNode> snapshots(ObjectNode entry) {
+    return List.of(entry.at("/envelope/message/snapshot"), entry.path("part"));
   }
 
   private static void forEachDrone(ObjectNode entry, Consumer<ObjectNode> change) {
-    for (JsonNode snapshot : List.of(entry.at("/envelope/message/snapshot"), entry.path("part"))) {
+    for (JsonNode snapshot : snapshots(entry)) {
       if (snapshot.path("drone") instanceof ObjectNode drone) {
         change.accept(drone);
       }

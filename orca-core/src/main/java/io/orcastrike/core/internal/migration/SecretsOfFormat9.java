@@ -54,7 +54,16 @@ final class SecretsOfFormat9 {
       SecretNames.masked(given).forEach(parameters::put);
     }
     replace(report.at("/info/launch"), SecretNames::maskedCommand);
-    for (JsonNode error : report.path("errors")) {
+    maskErrors(report);
+  }
+
+  /** A drone's snapshot in a journal of that time lacks the parameters too. */
+  static void maskSnapshot(JsonNode snapshot) {
+    new SecretsOfFormat9().maskErrors(snapshot);
+  }
+
+  private void maskErrors(JsonNode owner) {
+    for (JsonNode error : owner.path("errors")) {
       // Only in what a server has said is an ordinary word masked, so that it garbles no name.
       for (String quote : List.of("samples", "response")) {
         if (error instanceof ObjectNode group && group.has(quote)) {

@@ -10,6 +10,20 @@ import org.junit.jupiter.api.Test;
 
 class SecretsOfFormat9Test {
   @Test
+  void masksWhatAnErrorInAnOldJournalRepeats() throws Exception {
+    JsonNode entry =
+        new JsonMapper()
+            .readTree(
+                "{\"part\": {\"errors\": [{\"response\": \"no such login:"
+                    + " password=Tr0ub4dor\"}]}}");
+
+    JournalMigrations.ENTRY.upgrade(entry, 34);
+
+    assertThat(entry.at("/part/errors/0/response").asText())
+        .isEqualTo("no such login: password=***");
+  }
+
+  @Test
   void masksParametersCommandsAndWhatRepeatsThem() throws IOException {
     ObjectNode result =
         masked(
