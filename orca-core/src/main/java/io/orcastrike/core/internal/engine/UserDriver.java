@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * end when all users have left for good. A timed load then waits for the leader to stop it.
  */
 final class UserDriver implements WorkloadDriver, Runnable {
-  /** How often the curve is looked at. */
+  /** The shortest time between two looks at the curve. */
   private static final long TICK = 10_000_000L;
 
   /** How often a flat curve restarts users that were still leaving when it rose again. */
@@ -123,7 +123,9 @@ final class UserDriver implements WorkloadDriver, Runnable {
           before = active;
           nextPoll = now + POLL_NANOS;
         }
-        now = Math.max(now + TICK, run.clock().nanos());
+        long elapsed = now - run.start();
+        long unchanged = Math.min(curve.nextChange(elapsed) - elapsed, nextPoll - now);
+        now = Math.max(now + Math.max(TICK, unchanged), run.clock().nanos());
       }
     } catch (InterruptedException e) {
       // stop() wakes this thread

@@ -113,6 +113,39 @@ public final class UserCurve {
     return 0;
   }
 
+  /**
+   * Returns the first later time at which the number of active users differs, or a stage ends.
+   *
+   * @param nanos from the start of the workload, as is the result; at least 0
+   * @return {@link Long#MAX_VALUE} after the last stage
+   */
+  public long nextChange(long nanos) {
+    long stageEnd = 0;
+    for (Stage stage : profile.stages()) {
+      stageEnd += stage.duration().toNanos();
+      if (nanos < stageEnd) {
+        return firstChange(nanos, stageEnd);
+      }
+    }
+    return Long.MAX_VALUE;
+  }
+
+  /** Bisects the rest of a stage, in which the curve only rises or only falls. */
+  private long firstChange(long from, long stageEnd) {
+    int users = active(from);
+    long same = from;
+    long changed = stageEnd;
+    while (changed - same > 1) {
+      long middle = same + (changed - same) / 2;
+      if (active(middle) == users) {
+        same = middle;
+      } else {
+        changed = middle;
+      }
+    }
+    return changed;
+  }
+
   /** Rounds up when scaling, so that a small scale still leaves a user. */
   private int scaled(double users) {
     return scale == 1 ? (int) Math.floor(users + 1e-9) : (int) Math.ceil(users * scale - 1e-9);

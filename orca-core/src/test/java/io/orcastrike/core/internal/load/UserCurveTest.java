@@ -45,6 +45,23 @@ class UserCurveTest {
   }
 
   @Test
+  void skipsNoChangeAndStopsOnlyAtChangesAndStages() {
+    for (double scale : new double[] {1, 0.3, 2.5}) {
+      UserCurve curve = new UserCurve(UP_AND_DOWN, scale);
+      long end = UP_AND_DOWN.duration().toNanos();
+      for (long now = 0; now < end; now = curve.nextChange(now)) {
+        long next = curve.nextChange(now);
+        assertThat(next).isGreaterThan(now);
+        assertThat(curve.active(next - 1)).isEqualTo(curve.active(now));
+        if (curve.active(next) == curve.active(now)) {
+          assertThat(next / 1e9).as("the end of a stage").isIn(4.0, 5.0, 8.0);
+        }
+      }
+      assertThat(curve.nextChange(end)).isEqualTo(Long.MAX_VALUE);
+    }
+  }
+
+  @Test
   void addsUsersDuringRampUp() {
     UserCurve curve = new UserCurve(UP_AND_DOWN, 1);
 
