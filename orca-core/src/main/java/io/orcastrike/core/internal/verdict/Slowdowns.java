@@ -17,6 +17,7 @@ import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.ThresholdResultData;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +37,9 @@ final class Slowdowns {
   private final Map<Step, StepHistory> measured = new LinkedHashMap<>();
   private final Map<Step, StepHistory> warmUp = new HashMap<>();
 
+  /** The slowdowns that have been worked out since the last call of their step. */
+  private final Map<Step, Optional<Slowdown>> known = new HashMap<>();
+
   void add(GeneratorLag lag) {
     Second second = lag.second();
     for (SeriesCount series : second.counts().counts()) {
@@ -44,9 +48,10 @@ final class Slowdowns {
         Selector of = new Selector(Optional.of(key.scenario()), Optional.of(key.step()));
         Distribution times = second.counts().timesOf(key);
         boolean isSlow = series.maxMicros() > TimeCounts.FLOOR_MICROS;
+        Step step = new Step(key.scenario(), key.kind(), key.step());
+        known.remove(step);
         (key.warmUp() ? warmUp : measured)
-            .computeIfAbsent(
-                new Step(key.scenario(), key.kind(), key.step()), first -> new StepHistory())
+            .computeIfAbsent(step, first -> new StepHistory())
             .add(
                 second,
                 isSlow
@@ -104,16 +109,27 @@ final class Slowdowns {
         .build();
   }
 
-  /** Returns the slowdown of each step of the selected scenarios that has enough calls. */
+  /**
+   * Returns the slowdown of each step of the selected scenarios that has enough calls. Fast steps
+   * all have the same factor, so the first stands for the others.
+   */
   private Stream<Map.Entry<Step, Slowdown>> all(Selector of) {
-    return measured.entrySet().stream()
-        .filter(each -> of.covers(each.getKey().scenario()))
-        .flatMap(
-            each ->
-                each
-                    .getValue()
-                    .slowdown(warmUp.getOrDefault(each.getKey(), new StepHistory()))
-                    .map(found -> Map.entry(each.getKey(), found))
-                    .stream());
+    List<Map.Entry<Step, Slowdown>> all = new ArrayList<>();
+    boolean hasFast = false;
+    for (Map.Entry<Step, StepHistory> each : measured.entrySet()) {
+      Step step = each.getKey();
+      boolean isFast = each.getValue().isFast();
+      if (of.covers(step.scenario()) && !(isFast && hasFast)) {
+        Optional<Slowdown> slowdown = known.computeIfAbsent(step, this::slowdown);
+        slowdown.ifPresent(found -> all.add(Map.entry(step, found)));
+        hasFast |= isFast && slowdown.isPresent();
+      }
+    }
+    return all.stream();
+  }
+
+  private Optional<Slowdown> slowdown(Step step) {
+    StepHistory none = new StepHistory();
+    return measured.getOrDefault(step, none).slowdown(warmUp.getOrDefault(step, none));
   }
 }

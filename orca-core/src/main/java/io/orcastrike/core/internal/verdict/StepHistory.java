@@ -33,6 +33,7 @@ final class StepHistory {
 
   private NavigableMap<Integer, Calls> slots = new TreeMap<>();
   private int secondsPerSlot = 1;
+  private long maxMicros;
 
   /** The requests or the groups of a name; the name is empty for iterations without steps. */
   record Step(String scenario, SeriesKey.Kind kind, String name) {}
@@ -85,11 +86,17 @@ final class StepHistory {
       finer.values().forEach(calls -> slot(calls.from).add(calls));
     }
     for (Distribution.Bucket bucket : micros) {
+      maxMicros = Math.max(maxMicros, bucket.upTo());
       Calls slot = slot(second.start(bucket.upTo()));
       slot.times.add(bucket.upTo(), bucket.count());
       slot.withoutLag.add(bucket.upTo() - lagMicros, bucket.count());
       slot.bestCase.add(bucket.upTo() - allLagMicros, bucket.count());
     }
+  }
+
+  /** Tells whether no call took longer than the floor, so that any slowdown has the factor 1. */
+  boolean isFast() {
+    return maxMicros <= TimeCounts.FLOOR_MICROS;
   }
 
   private Calls slot(int second) {

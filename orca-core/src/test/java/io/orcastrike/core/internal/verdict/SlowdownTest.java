@@ -70,6 +70,19 @@ class SlowdownTest {
   }
 
   @Test
+  void findsAStepThatSlowsDownBehindFastOnesAfterItWasJudged() {
+    UnaryOperator<Slices> fast = s -> s.requests("home", 9, 0, 50).requests("list", 9, 0, 50);
+    ScriptedRun run =
+        ScriptedRun.of(USERS, slowdown().below(2))
+            .seconds(10, s -> pay(9, 600).apply(fast.apply(s)));
+    assertThat(run.state()).isEqualTo(State.PASSED);
+
+    run.idle(3).seconds(30, s -> pay(2, 3_000).apply(fast.apply(s)));
+
+    assertThat(run.state()).isEqualTo(State.FAILED);
+  }
+
+  @Test
   void judgesThePlansOwnLimit() {
     assertThat(slowingDown(USERS, slowdown().below(7)).verdict()).isEqualTo(PASSED);
     assertThat(slowingDown(USERS, slowdown().below(5)).state()).isEqualTo(State.FAILED);
