@@ -127,6 +127,7 @@ public final class HttpCall {
 
   private static HeaderField field(String name, String value) {
     HeaderField field = new HeaderField(name, value);
+    ValueText.requireNoOptional(value, name);
     if (field.is("Content-Length")
         || field.is("Transfer-Encoding")
         || (field.is("Connection") && !value.matches("(?i)close|keep-alive"))) {

@@ -158,6 +158,28 @@ class RequestValuesTest {
   }
 
   @Test
+  void refusesAnOptionalThatWasJoinedToAPathOrAHeader() throws Exception {
+    for (Optional<String> id : List.of(Optional.of("7"), Optional.<String>empty())) {
+      List<ThrowingCallable> places =
+          List.of(
+              () -> user.get("/orders/" + id),
+              () -> user.get(target.url() + "/orders?id=" + id),
+              () -> user.header("Authorization", "Bearer " + id),
+              () -> user.request().header("Authorization", "Bearer " + id).get("/"));
+
+      assertThat(places)
+          .allSatisfy(
+              place ->
+                  assertThatThrownBy(place)
+                      .isInstanceOf(InvalidArgumentException.class)
+                      .hasMessageContaining("orElseThrow()"));
+    }
+    user.request().query("q", "Optional[7]").get("/api/java/util/Optional.html");
+
+    assertThat(target.asked()).hasSize(1);
+  }
+
+  @Test
   void keepsNullsMapsAndListsInJson() throws Exception {
     user.request()
         .json(Arrays.asList(null, Optional.empty(), Optional.of("7"), Map.of("a", List.of(1))))

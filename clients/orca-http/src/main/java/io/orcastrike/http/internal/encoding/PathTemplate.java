@@ -57,6 +57,7 @@ public final class PathTemplate {
     if (!text.startsWith("/")) {
       throw invalid("must start with / or be an absolute http(s) URL", text);
     }
+    ValueText.requireNoOptional(text, RequestAddress.withoutQuery(text));
     Matcher variable = VARIABLE.matcher(text);
     if (variable.find()) {
       char sign = text.charAt(variable.start());
