@@ -6,6 +6,7 @@ import io.orcastrike.api.Experimental;
 import io.orcastrike.core.internal.bundle.ForeignFileException;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.protocol.JournalFile;
+import io.orcastrike.report.file.ResultJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -133,6 +134,11 @@ public final class ResultFolder implements AutoCloseable {
         }
       }
       if (current.hasRun() && !Files.exists(unfinished, NOFOLLOW_LINKS)) {
+        for (Path file : recovered.own) {
+          if (file.endsWith(ResultJson.NAME)) {
+            UnfinishedRuns.keep(file, previous);
+          }
+        }
         delete(recovered.own.stream().filter(file -> !isPrivate(file)).toList());
         delete(older.own.stream().filter(file -> !isPrivate(file)).toList());
         delete(older.folders);

@@ -1,5 +1,7 @@
 package io.orcastrike.report;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.internal.bundle.PrivateFolder;
 import io.orcastrike.core.internal.protocol.JournalFile;
@@ -65,6 +67,19 @@ final class UnfinishedRuns {
     Files.deleteIfExists(journal.resolveSibling(PrivateFolder.TEST));
     Files.delete(journal);
     return page.map(it -> "an earlier run in this folder did not finish; its report is " + it);
+  }
+
+  /** Keeps a result that the user has recovered from a journal that was set aside. */
+  static void keep(Path result, Path previous) throws IOException {
+    RunReport report;
+    try {
+      report = ResultJson.read(result).report();
+    } catch (IOException e) {
+      // It is damaged or from a later release, and must not block every further run.
+      Files.copy(result, previous.resolve(PREFIX + "unreadable.json"), REPLACE_EXISTING);
+      return;
+    }
+    write(report, previous);
   }
 
   /** Returns empty if the run died before its load, or after it had saved its result. */

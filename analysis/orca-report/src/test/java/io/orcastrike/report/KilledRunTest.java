@@ -156,6 +156,19 @@ class KilledRunTest {
     assertThat(recovered.measured()).isEqualTo(live.measured());
   }
 
+  @Test
+  void staysReadableOnceItHasBeenRecoveredWhereItWasSetAside() throws Exception {
+    Path previous = out.resolve(ResultFolder.PREVIOUS);
+    leave(previous, "run-1", true);
+    Orca.recover(previous).results(ResultFiles.in(previous)).report();
+    ResultJson.write(out.resolve(ResultJson.NAME), live);
+
+    ResultFolder.clear(out);
+
+    assertThat(ResultJson.read(previous.resolve("unfinished-run-1.json")).report().measured())
+        .isEqualTo(live.measured());
+  }
+
   private static Orca.Builder builder(LoadTest test, Path folder) {
     return Orca.test(() -> test)
         .secrets(KilledRunTest::secret)
