@@ -34,6 +34,7 @@ final class LeakDefault {
   LeakDefault(Plan plan) {
     allowsLeaks =
         plan.thresholds().stream()
+            .filter(each -> each.from().isZero() && each.until().isEmpty())
             .anyMatch(each -> each.metric().equals(NO_LEAKS.metric()) && each.bound() < 1);
     judgesOwnMarks =
         plan.thresholds().stream()

@@ -20,6 +20,7 @@ import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.SmokeRules;
+import java.time.Duration;
 import java.util.function.LongPredicate;
 
 /** Runs that look for leaks, as a client with {@code requireNoLeaks()} does. */
@@ -116,6 +117,16 @@ class LeaksTest extends Cases {
     leakIn(number -> number == LATER).threshold(checkRate("no leaks").atLeast(0.9));
 
     assertPasses(drones);
+  }
+
+  @Case
+  void failsIfThePlanAllowsLeaksOnlyAtAnotherTime(int drones) throws Exception {
+    leakIn(number -> number == LATER)
+        .threshold(checkRate("no leaks").atLeast(0.9).until(Duration.ofSeconds(7)));
+
+    assertThat(failed(assertFails(drones, Kind.CHECK_RATE)))
+        .singleElement()
+        .returns(ThresholdResult.Origin.DEFAULT, ThresholdResult::origin);
   }
 
   @Case
