@@ -123,6 +123,9 @@ class PluginCommandsTest {
     console.with("ORCA_NOTES_FILE", note.toString());
 
     assertThat(ends(0, "run test.jar -v --max-lag 1h --plugins plugins --sink " + ADDRESS))
+        .contains("(your command, with --seed ");
+    assertThat(out.resolve("result.json"))
+        .content()
         .contains("'notes:https://notes.example/***'", "--plugins plugins");
     String written = Files.readString(note);
     assertThat(written).endsWith(", own library, plugins");

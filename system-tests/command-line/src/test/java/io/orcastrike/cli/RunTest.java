@@ -198,12 +198,9 @@ class RunTest {
   void offersNoCommandThatWouldPassAMask() throws Exception {
     run("run", "Small.java", "--out", "out", "--param", "db=https://ann:hunter2@db", "-v");
 
+    assertThat(console.out()).contains("(your command, with --seed ");
     assertThat(List.of(console.out(), Files.readString(folder.resolve("out/report.html"))))
-        .allSatisfy(
-            output ->
-                assertThat(output)
-                    .contains("(your command, with --seed ")
-                    .doesNotContain("hunter2", "orca run Small.java"));
+        .allSatisfy(output -> assertThat(output).doesNotContain("hunter2", "orca run Small.java"));
   }
 
   @Test

@@ -92,7 +92,14 @@ class LauncherTest {
         .isTrue();
 
     Result result =
-        Programs.run(List.of("env", options, "bash", root.resolve("orca").toString(), command));
+        Programs.run(
+            List.of(
+                "env",
+                "ORCA_JAVA_OPTS=",
+                options,
+                "bash",
+                root.resolve("orca").toString(),
+                command));
 
     assertThat(result.output()).contains("-jar");
     assertThat(result.output().contains("-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"))
