@@ -150,7 +150,11 @@ public final class AnswerWording {
     long failed = report.measured().failed() + report.warmUp().failed();
     long all = report.measured().count() + report.warmUp().count();
     return new Headline(
-        "%s worked: %s requests failed".formatted(plan, FaultWording.of(failed, all)));
+        "%s worked: %s requests failed%s"
+            .formatted(
+                plan,
+                FaultWording.of(failed, all),
+                report.warmUp().count() > 0 ? ", counting the warm-up" : ""));
   }
 
   /** Names the failures that the first line of a pass must name, however long that makes it. */
