@@ -50,6 +50,7 @@ class ArchivesTest {
       }
     }
 
+    assertThat(archived).as("record an archive of the new %s", number).isNotEmpty();
     for (List<String> earlier : archived) {
       assertThat(form)
           .as("the form has changed, so add a migration: see \"Stored forms\" in RELEASING.md")
