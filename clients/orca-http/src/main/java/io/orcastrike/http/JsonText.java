@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.Tokens;
+import io.orcastrike.http.internal.encoding.BodyReadings;
 import io.orcastrike.http.internal.encoding.HeaderField;
-import io.orcastrike.http.internal.encoding.Readings;
 import io.orcastrike.http.internal.json.JsonDocument;
 import io.orcastrike.http.internal.json.JsonException;
 import java.io.IOException;
@@ -28,7 +28,7 @@ public abstract class JsonText {
   private static final int MAX_MASKED = 10 * MAX_SHOWN;
 
   final JsonCodec codec;
-  final Readings readings;
+  final BodyReadings readings;
   private final UnaryOperator<String> mask;
 
   /** Creates a text whose objects the given codec reads. */
@@ -40,11 +40,11 @@ public abstract class JsonText {
   /** Creates a text that errors quote through the given mask for tokens. */
   @Experimental
   protected JsonText(JsonCodec codec, UnaryOperator<String> mask) {
-    this(codec, mask, new Readings());
+    this(codec, mask, new BodyReadings());
   }
 
   /** Creates a text that shares its readings with other objects for the same body. */
-  JsonText(JsonCodec codec, UnaryOperator<String> mask, Readings readings) {
+  JsonText(JsonCodec codec, UnaryOperator<String> mask, BodyReadings readings) {
     this.codec = codec;
     this.mask = mask;
     this.readings = readings;

@@ -18,7 +18,7 @@ public final class KeptBody {
   private final @Nullable String encoding;
   private final long maxBytes;
   private final String call;
-  private final Readings readings = new Readings();
+  private final BodyReadings readings = new BodyReadings();
   private volatile byte @Nullable [] decoded;
 
   /**
@@ -52,7 +52,7 @@ public final class KeptBody {
     return known;
   }
 
-  public Readings readings() {
+  public BodyReadings readings() {
     return readings;
   }
 

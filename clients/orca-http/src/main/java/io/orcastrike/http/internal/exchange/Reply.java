@@ -3,9 +3,9 @@ package io.orcastrike.http.internal.exchange;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.client.ResponseDetails;
+import io.orcastrike.http.internal.encoding.BodyReadings;
 import io.orcastrike.http.internal.encoding.KeptBody;
 import io.orcastrike.http.internal.encoding.PageSummary;
-import io.orcastrike.http.internal.encoding.Readings;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.html.HtmlDocument;
 import io.orcastrike.http.internal.wire.ResponseHead;
@@ -117,8 +117,8 @@ public record Reply(
   }
 
   /** Returns what has been made of the body. */
-  public Readings readings() {
-    return body == null ? new Readings() : body.readings();
+  public BodyReadings readings() {
+    return body == null ? new BodyReadings() : body.readings();
   }
 
   /** Returns the body, parsed. */

@@ -6,8 +6,8 @@ import java.lang.ref.WeakReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class ReadingsTest {
-  private final Readings readings = new Readings();
+class BodyReadingsTest {
+  private final BodyReadings readings = new BodyReadings();
 
   @Test
   void sharesEachKindOfReading() {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Safe for use by many threads. Threads that race may each make a reading.
  */
-public final class Readings {
+public final class BodyReadings {
   private volatile @Nullable WeakReference<Map<Class<?>, Object>> made;
 
   /** Returns the reading of a type, which is made unless it is still there. */
