@@ -182,21 +182,30 @@ final class CostComparer {
     boolean inLater = unknown.stream().anyMatch(name -> isPartlyMeasured(after, name));
     String runs =
         inEarlier && inLater ? "both runs" : inLater ? "the later run" : "the earlier run";
-    boolean hasSeveralAddresses =
-        (inLater ? after : recent)
-            .stream().anyMatch(run -> !run.faults(Fault.SeveralAddresses.class).isEmpty());
-    String why =
-        hasSeveralAddresses
-            ? "because a probe of %s watched only one of several addresses".formatted(runs)
-            : ("because too many iterations of %s were cut off or too long; run much longer than an"
-                    + " iteration, or leave out the warm-up and let every iteration finish")
-                .formatted(runs);
+    String why = whyUnknown(inLater ? after : recent, runs);
     String costs = unknown.size() < names.size() ? "some costs" : "costs";
     if (unknown.stream().allMatch(name -> figures(recent, name).isEmpty())) {
       omit(costs, "Orca cannot compare %s per iteration, %s.".formatted(costs, why));
     } else {
       doubts.add("%s per iteration are unknown, %s".formatted(costs, why));
     }
+  }
+
+  /** A result tells of a process that a probe missed only in one of the probe's warnings. */
+  private static String whyUnknown(List<RunReport> reports, String runs) {
+    List<Fault> faults = reports.stream().flatMap(run -> run.faults().stream()).toList();
+    if (faults.stream().anyMatch(Fault.SeveralAddresses.class::isInstance)) {
+      return "because a probe of %s watched only one of several addresses".formatted(runs);
+    }
+    if (faults.stream()
+        .anyMatch(each -> each instanceof Fault.Message it && it.topic() == Fault.Topic.PROBE)) {
+      return ("because a probe of %s missed an instance, or too many iterations were cut off or too"
+              + " long; see the probes' warnings")
+          .formatted(runs);
+    }
+    return ("because too many iterations of %s were cut off or too long; run much longer than an"
+            + " iteration, or leave out the warm-up and let every iteration finish")
+        .formatted(runs);
   }
 
   private void compare(String name) {

@@ -255,10 +255,10 @@ public final class RunComparer {
         .distinct()
         .forEach(unjudged::add);
     List<String> notes = new ArrayList<>();
-    List<String> testChanges =
-        new TestChanges(before, after, ignoredParameters, scenarios, changes)
-            .among(more.unreached(), less.unreached());
+    TestChanges test = new TestChanges(before, after, ignoredParameters, scenarios, changes);
+    List<String> testChanges = test.among(more.unreached(), less.unreached());
     SetupDifferences.ofTest(before, after, testChanges).ifPresent(notes::add);
+    test.ofOthers(more.unreached(), less.unreached()).ifPresent(notes::add);
 
     double minMillis = settings.minDifferenceMicros() / 1e3;
     if (changes.stream()

@@ -6,8 +6,11 @@ import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.wording.FaultWording;
+import io.orcastrike.result.internal.wording.Texts;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -42,10 +45,22 @@ record TestChanges(
     if (!mayDiffer || targetAnswersDifferently()) {
       return List.of();
     }
+    return clauses(gained, lost).subList(0, gained.size() + (differs ? lost.size() : 0));
+  }
+
+  /** Returns a sentence on what came or went, but cannot be attributed to the test. */
+  Optional<String> ofOthers(List<Selector> gained, List<Selector> lost) {
+    List<String> others = new ArrayList<>(clauses(gained, lost));
+    others.removeAll(among(gained, lost));
+    return others.isEmpty()
+        ? Optional.empty()
+        : Optional.of("In the later run, %s.".formatted(String.join("; ", Texts.few(others))));
+  }
+
+  private static List<String> clauses(List<Selector> gained, List<Selector> lost) {
     List<Selector> all = Stream.concat(gained.stream(), lost.stream()).toList();
-    return Stream.concat(
-            gained.stream().map(part -> name(part, all) + " is new"),
-            lost.stream().filter(any -> differs).map(part -> name(part, all) + " is gone"))
+    return all.stream()
+        .map(part -> name(part, all) + (gained.contains(part) ? " is new" : " is gone"))
         .toList();
   }
 

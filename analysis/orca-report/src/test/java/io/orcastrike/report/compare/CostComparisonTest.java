@@ -350,6 +350,22 @@ class CostComparisonTest {
   }
 
   @Test
+  void pointsToTheProbesWarningsIfItMayHaveMissedAReplica() {
+    OptionalDouble unknown = OptionalDouble.empty();
+    RunReport after =
+        RunReportData.toBuilder(
+                run(new CostResultData("sqlStatements", unknown, unknown, 0, List.of())))
+            .faults(List.of(new Fault.Message(Fault.Topic.PROBE, "shop: a replica has left")))
+            .build();
+
+    assertThat(judged(List.of(run(sql(4))), after).doubts())
+        .singleElement()
+        .asString()
+        .contains("a probe of the later run missed an instance", "the probes' warnings")
+        .doesNotContain("run much longer");
+  }
+
+  @Test
   void doesNotCountTheMemoryThatANewMetricsProbeCosts() {
     RunReport other =
         RunReportData.toBuilder(run(cost("allocatedBytes", 1))).probes(BOTH.subList(0, 1)).build();

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** In each test, an iteration of the later run costs more. */
+/** In each test, an iteration of the later run costs more or takes longer. */
 @Timeout(120)
 @Tag("slow")
 class TestChangesTest {
@@ -66,6 +66,31 @@ class TestChangesTest {
     assertThat(answer(run(BOTH, "a", 1, 4), run(ITEM, "b", 3, 4)))
         .containsIgnoringWhitespaces("The test has changed: the request \"GET /search\" is gone.")
         .doesNotContain(BLAME);
+  }
+
+  @Test
+  void blamesTheServiceIfARequestOfBothRunsIsSlower(@TempDir Path folder) throws Exception {
+    Scenario slow = it -> it.recordRequest("GET /item", ofMillis(400));
+    Scenario slowAndNew =
+        it -> {
+          slow.run(it);
+          it.recordRequest("GET /search", ofMillis(5));
+        };
+    RunReport before = run(ITEM, "a", 1, 4);
+    RunReport after = run(slowAndNew, "b", 1, 4);
+    Baseline.in(folder).check(before);
+
+    assertThat(
+            List.of(
+                answer(before, after),
+                answer(run(BOTH, "a", 1, 4), run(slow, "b", 1, 4)),
+                TextSummary.of(Baseline.in(folder).check(after)).brief()))
+        .allSatisfy(
+            answer ->
+                assertThat(answer.replaceAll("\\s+", " "))
+                    .startsWith("WORSE")
+                    .contains("The test has changed too: the request \"GET /search\" is")
+                    .doesNotContain("change of the test"));
   }
 
   @Test

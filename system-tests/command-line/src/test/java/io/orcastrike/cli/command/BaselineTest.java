@@ -89,7 +89,10 @@ class BaselineTest {
     assertThat(folder.resolve("files/summary.md"))
         .content(UTF_8)
         .containsSubsequence(
-            "The test has changed: the request", "step 1", "is new", "the label `accept-baseline`");
+            "The test has changed too: the request",
+            "step 1",
+            "is new",
+            "the label `accept-baseline`");
   }
 
   @Test

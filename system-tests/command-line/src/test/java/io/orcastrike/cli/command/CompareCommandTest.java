@@ -67,7 +67,9 @@ class CompareCommandTest {
     assertThat(console.run("compare", "a", "fast")).isZero();
     assertThat(console.out()).startsWith("BETTER  shop").doesNotContain("notes");
     assertThat(console.run("compare", "a", "fast", "-v")).isZero();
-    assertThat(console.out()).contains("step browse / step 1 is new");
+    assertThat(console.out())
+        .contains("In the later run, the request \"step 1\" is new.")
+        .doesNotContain("test has changed");
   }
 
   @Test

@@ -69,7 +69,7 @@ record ComparisonHeadline(
       return "requests end at other pages than before";
     }
     boolean mayBeTheTest =
-        comparison.outcome() == Outcome.WORSE && !comparison.testChanges().isEmpty();
+        comparison.outcome() == Outcome.WORSE && new Regression(after, comparison).mayBeTheTest();
     return decidingClause().or(this::brokenLimit).orElse("no figure clearly changed")
         + (mayBeTheTest ? " after a change of the test" : "");
   }

@@ -77,7 +77,7 @@ public record ConclusionAnswer(Conclusion run) {
     }
     boolean hasRemedy = comparison().filter(ComparisonAnswer::hasRemedy).isPresent();
     Comparison changes = result.comparison().orElseThrow();
-    if (!hasRemedy && !changes.testChanges().isEmpty()) {
+    if (!hasRemedy && new Regression(run.report(), changes).mayBeTheTest()) {
       return steps.accept("if the change of the test is intended, accept this run");
     }
     boolean isOnlyStep = !hasRemedy && changes.outcome() == Outcome.WORSE;

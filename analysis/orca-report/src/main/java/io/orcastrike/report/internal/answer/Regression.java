@@ -10,12 +10,15 @@ import io.orcastrike.report.compare.Comparison.StatementChange;
 import io.orcastrike.report.internal.format.CostFormat;
 import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.wording.CauseWording;
 import io.orcastrike.result.internal.wording.FaultWording;
 import io.orcastrike.result.internal.wording.NextSteps;
 import io.orcastrike.result.internal.wording.Remedies;
 import io.orcastrike.result.internal.wording.Symptoms;
 import io.orcastrike.result.internal.wording.Texts;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -25,21 +28,23 @@ public record Regression(RunReport after, Comparison comparison) {
   private static final int MAX_QUOTE = 200;
 
   /**
-   * Returns how the test changed, the methods and statements that grew, and then what the later run
-   * found.
+   * Returns the methods and statements that grew, and then what the later run found. A change of
+   * the test comes first if it may explain the outcome, and otherwise last.
    */
   List<Line> cause() {
-    Stream<String> ofTest =
-        hasTestChanged()
-            ? Stream.of(
-                "the test has changed: " + String.join("; ", Texts.few(comparison.testChanges())))
-            : Stream.empty();
-    List<Line> grown =
-        Stream.concat(ofTest, grown(comparison).stream()).map(Line::sentence).toList();
-    boolean saysMore = !Remedies.causes(after).isEmpty() || isWorse(Change.Kind.ERRORS);
-    return grown.isEmpty() || saysMore
-        ? Stream.concat(grown.stream(), found().stream()).toList()
-        : grown;
+    String ofTest = String.join("; ", Texts.few(comparison.testChanges()));
+    List<Line> lines = new ArrayList<>();
+    if (mayBeTheTest()) {
+      lines.add(Line.sentence("the test has changed: " + ofTest));
+    }
+    grown(comparison).forEach(each -> lines.add(Line.sentence(each)));
+    if (lines.isEmpty() || !Remedies.causes(after).isEmpty() || isWorse(Change.Kind.ERRORS)) {
+      lines.addAll(found());
+    }
+    if (!ofTest.isEmpty() && !mayBeTheTest()) {
+      lines.add(Line.sentence("the test has changed too: " + ofTest));
+    }
+    return lines;
   }
 
   /** A run within its limits names no cause by itself. */
@@ -92,7 +97,7 @@ public record Regression(RunReport after, Comparison comparison) {
 
   /** Returns the step against a cause that was measured, if one was. */
   Optional<List<Line>> remedy() {
-    if (hasTestChanged() && !readsMorePerCall()) {
+    if (mayBeTheTest() && !readsMorePerCall()) {
       return Optional.empty();
     }
     if (!grown(comparison).isEmpty()) {
@@ -101,9 +106,16 @@ public record Regression(RunReport after, Comparison comparison) {
     return isSlower() ? Remedies.of(Remedies.causes(after)) : Optional.empty();
   }
 
-  /** Tells whether the test has gained or lost a request, and so asks for other work. */
-  boolean hasTestChanged() {
-    return !comparison.testChanges().isEmpty();
+  /**
+   * Tells whether a request that the test has gained or lost may explain the outcome. It changes
+   * costs, and the figures of groups and scenarios, but not those of a request that both runs have.
+   */
+  boolean mayBeTheTest() {
+    return !comparison.testChanges().isEmpty()
+        && comparison.changes().stream()
+            .filter(each -> each.outcome() == Outcome.WORSE && each.key().step().isPresent())
+            .allMatch(
+                each -> StatsData.select(after.measured(), each.key()).kind() == Stats.Kind.GROUP);
   }
 
   /** Other requests do not explain why a statement that both runs have has become heavier. */
@@ -117,7 +129,7 @@ public record Regression(RunReport after, Comparison comparison) {
 
   /** Returns the step that finds the cause. */
   List<Line> investigation() {
-    if (hasTestChanged()) {
+    if (mayBeTheTest()) {
       return NextSteps.say(
           "if the change of the test is intended, accept the later run as the one to compare with."
               + " To judge the service, run the same test against both builds");
