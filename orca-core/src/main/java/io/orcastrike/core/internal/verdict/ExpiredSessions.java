@@ -16,7 +16,6 @@ import io.orcastrike.result.internal.ThresholdResultData;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -36,8 +35,8 @@ record ExpiredSessions(Measurements run) {
     return !path.equals(Stats.OTHER) && !path.contains(PathIds.PLACEHOLDER);
   }
 
-  /** Returns the failure, if any. Expired sessions affect every page, so it names only one. */
-  Optional<ThresholdResult> breach(FailurePeriods periods) {
+  /** Returns a failure for each such request, the one with the most calls first. */
+  List<ThresholdResult> breaches(FailurePeriods periods) {
     return run.drones().stream()
         .flatMap(drone -> drone.last().streaks().stream())
         .collect(toMap(RedirectStreak::request, each -> each, RedirectStreak::and))
@@ -48,7 +47,7 @@ record ExpiredSessions(Measurements run) {
         .filter(each -> run.drones().stream().noneMatch(it -> it.isServed(each.request())))
         .sorted(MOST_CALLS_FIRST)
         .flatMap(each -> fault(each).map(fault -> failure(each, fault, periods)))
-        .findFirst();
+        .toList();
   }
 
   /**

@@ -130,7 +130,7 @@ final class RunThresholds {
         unmet.add(each);
       }
     }
-    new ExpiredSessions(run).breach(periods).ifPresent(results::add);
+    results.addAll(new ExpiredSessions(run).breaches(periods));
     List<ThresholdResult> ofData = new ArrayList<>(verified);
     leaks.breach(run, periods, results).ifPresent(ofData::add);
     for (ThresholdResult each : ofData) {
@@ -166,6 +166,8 @@ final class RunThresholds {
     return lastSuccess > LastSeconds.start(run.periods())
         && planned.stream().allMatch(each -> each.evaluator().heldAtEnd(run))
         && defaults.heldAtEnd(run)
-        && new ExpiredSessions(run).breach(FailurePeriods.withoutRecovery(run.periods())).isEmpty();
+        && new ExpiredSessions(run)
+            .breaches(FailurePeriods.withoutRecovery(run.periods()))
+            .isEmpty();
   }
 }

@@ -40,12 +40,22 @@ public record Breach(RunReport report, ThresholdResult result) {
           .thenComparing(each -> Topic.of(each.kind()) == Topic.OTHER)
           .thenComparingDouble(Breach::margin);
 
-  /** A bound of 0 has no margin: any excess is the worst, and merely reaching it is the least. */
+  /**
+   * A bound of 0 has no margin: any excess is the worst, and merely reaching it is the least. A
+   * leak counts as such an excess.
+   */
   private static double margin(ThresholdResult result) {
+    if (isLeak(result)) {
+      return Double.NEGATIVE_INFINITY;
+    }
     boolean isBeyond =
         result.state() == State.FAILED
             && !result.observed().equals(OptionalDouble.of(result.bound()));
     return isBeyond ? result.margin().orElse(Double.NEGATIVE_INFINITY) : 0;
+  }
+
+  static boolean isLeak(ThresholdResult result) {
+    return result.state() == State.FAILED && ThresholdResults.isOfLeaks(result);
   }
 
   /** Says in a few words how much was wrong, such as {@code p95 of "book" was 3.3 s, limit 1 s}. */

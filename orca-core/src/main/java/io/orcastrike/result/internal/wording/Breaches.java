@@ -24,8 +24,11 @@ public final class Breaches {
             .toList();
   }
 
-  /** A failure that ended must not hide one that went on. */
+  /** A failure that ended must not hide one that went on, but nothing may hide a leak. */
   private static int rank(Breach breach) {
+    if (Breach.isLeak(breach.result())) {
+      return -1;
+    }
     if (!breach.hasFailed() || breach.topic() == Breach.Topic.OTHER) {
       return 2;
     }
@@ -69,12 +72,16 @@ public final class Breaches {
   }
 
   /**
-   * Returns the worst default that failed, unless a threshold of the plan failed too: allowing more
-   * would then not change the verdict.
+   * Returns the code of the thresholds that replace the defaults that failed. There are none if
+   * another breach would remain, since they would then not change the verdict.
    */
-  Optional<Breach> failedDefault() {
-    return failed().stream().allMatch(each -> each.result().origin() == Origin.DEFAULT)
-        ? failed().stream().findFirst()
-        : Optional.empty();
+  List<String> replacements() {
+    List<String> code =
+        failed().stream()
+            .map(Breach::result)
+            .filter(each -> each.origin() == Origin.DEFAULT)
+            .flatMap(each -> ThresholdWording.replacement(each).stream())
+            .toList();
+    return code.size() == all.size() ? code.stream().distinct().toList() : List.of();
   }
 }

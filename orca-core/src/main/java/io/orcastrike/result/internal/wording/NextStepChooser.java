@@ -25,6 +25,9 @@ public final class NextStepChooser {
   /** A service that is slow for longer than this is hardly just cold. */
   private static final Duration MAX_COLD_START = Duration.ofMinutes(1);
 
+  /** A run that needs more thresholds to pass is hardly meant to fail in that way. */
+  private static final int MAX_OFFERED = 3;
+
   private static final List<Line> RECORD_IT =
       say("make sure that the test or a probe records what this threshold names");
 
@@ -32,6 +35,9 @@ public final class NextStepChooser {
       say(
           "store user.mark() in each user's private data, and request a page that shows it in"
               + " full");
+
+  private static final List<Line> FIND_SHARED_STATE =
+      say("look for what the service shares between users, such as a cache or a static field");
 
   private static final List<Line> KEEP_SESSIONS =
       say(
@@ -142,6 +148,7 @@ public final class NextStepChooser {
             row(worst.result().remark().orElse(null) instanceof Remark.NoOwnMark, SHOW_MARKS),
             row(!worst.hasFailed(), RECORD_IT),
             row(failures.wasUnreachable(), CHECK_ADDRESS),
+            row(Breach.isLeak(worst.result()), FIND_SHARED_STATE),
             coldStart(worst).map(NextSteps::warmUp),
             againstMeasuredCause().map(step -> join(step, alsoLog)),
             row(symptoms.needsMoreArrivals(worst.worst()), RAISE_LOAD),
@@ -190,11 +197,11 @@ public final class NextStepChooser {
 
   /** An author whose own thresholds held may not know of the default that failed. */
   private List<Line> howToAllow() {
-    return symptoms.breaches().failedDefault().stream()
-        .filter(any -> symptoms.hasOwnLimits() && report.measured().succeeded() > 0)
-        .flatMap(it -> ThresholdWording.replacement(it.result()).stream())
-        .map(code -> Line.text("To allow this, add " + code))
-        .toList();
+    List<String> code = symptoms.breaches().replacements();
+    boolean isUseful = symptoms.hasOwnLimits() && report.measured().succeeded() > 0;
+    return isUseful && !code.isEmpty() && code.size() <= MAX_OFFERED
+        ? List.of(Line.text("To allow this, add " + String.join(" and ", code)))
+        : List.of();
   }
 
   /** Orca's own trouble is not why a run failed. */

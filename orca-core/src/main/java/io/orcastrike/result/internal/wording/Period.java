@@ -78,9 +78,12 @@ public record Period(
       return Optional.empty();
     }
     Duration slack = Collections.min(List.of(SLACK, failed.until().orElse(end).minus(from)));
+    boolean namesItsStart = result.kind() == Threshold.Kind.REDIRECTED;
     return Optional.of(
         new Period(
-            beganAtStart(report, result, from, slack) ? Optional.empty() : Optional.of(from),
+            namesItsStart || !beganAtStart(report, result, from, slack)
+                ? Optional.of(from)
+                : Optional.empty(),
             failed.until().filter(it -> !isNear(it, end)),
             wasOnce && failed.recovered(),
             report.info().peak().with(failed.arrivalRate(), failed.users()),

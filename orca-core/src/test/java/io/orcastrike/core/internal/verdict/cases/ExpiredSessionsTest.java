@@ -34,7 +34,8 @@ class ExpiredSessionsTest extends Cases {
     load(users(5).hold(ofSeconds(8)).warmUp(ofSeconds(4)), it -> visit(it, 2, 100));
 
     assertThat(assertExpired(drones).loadAnswer().toString())
-        .contains("ended at /login", "log in again", "acceptStatus(302)");
+        .contains("ended at /login", "to the end", "log in again", "acceptStatus(302)")
+        .doesNotContain("all through the run");
   }
 
   @Case
@@ -79,7 +80,7 @@ class ExpiredSessionsTest extends Cases {
   }
 
   @Case
-  void namesOneOfManyPagesThatExpired(int drones) throws Exception {
+  void namesEachOfManyPagesThatExpired(int drones) throws Exception {
     load(
         USERS,
         it -> {
@@ -87,7 +88,10 @@ class ExpiredSessionsTest extends Cases {
           get(it, "orders", now() < 10 ? DIRECT : "/login");
         });
 
-    assertThat(assertExpired(drones).loadAnswer().warnings()).isEmpty();
+    RunReport report = assertFails(drones, Kind.REDIRECTED);
+
+    assertThat(failed(report)).hasSize(2);
+    assertThat(report.loadAnswer().warnings()).isEmpty();
   }
 
   @Case

@@ -94,6 +94,27 @@ class LeaksTest extends Cases {
   }
 
   @Case
+  void leadsWithLeaksThatAlsoFailMostRequests(int drones) throws Exception {
+    load(it -> {
+          boolean leaks = it.number() % 10 > 0;
+          read(it, true, leaks);
+          if (leaks) {
+            refuse(it, "profile", 10);
+          }
+          call(it, "profile", 10);
+        })
+        .threshold(share("own marks seen").above(0));
+
+    RunReport report = assertVerdict(drones, Verdict.FAILED);
+
+    assertThat(failed(report)).map(ThresholdResult::kind).contains(Kind.ERROR_RATE);
+    assertThat(report.loadAnswer().firstLine()).contains("leaked data");
+    assertThat(report.loadAnswer().toString())
+        .contains("shares between users")
+        .doesNotContain("To allow this", "service's log");
+  }
+
+  @Case
   void leavesTheFailureToThePlansOwnThreshold(int drones) throws Exception {
     leakIn(number -> number == IN_WARM_UP)
         .threshold(checkRate("no leaks").atLeast(1))
