@@ -24,7 +24,7 @@ public final class SecretNames {
           + "|(?:api|access|account|app|auth|client|encryption|hmac|license|master|private|refresh"
           + "|security|session|signing|ssh|subscription)_key|^x-.*-key";
   private static final String CARD_OR_CODE =
-      "(?:card|~cc)_(?:number|num|no)|(?:credit|debit)_card|card\\]?\\[number|cv[vc]"
+      "(?:card|~cc)_(?:number|num|no)|(?:credit|debit)_card|card\\]?\\[number|cv[vc]|~csc"
           + "|~[th]?otp|(?:card|security|verification|one_time|mfa|2fa|two_factor|sms)_code";
   private static final String END =
       "(?:_(?:key|value|code|confirm\\w*|repeat|again|\\d++"
@@ -36,6 +36,7 @@ public final class SecretNames {
   private static final Pattern DESCRIPTIONS =
       compile(
           "^(?:max|min|num|total)~|(?:page|next|continuation|sync|~per)_token$|idempotency"
+              + "|forgot_password$|~(?:at|date|changed)]?$"
               + "|(?:~|(?<=password))(?:type|hint|length|size|count|limit|policy|strength|required"
               + "|enabled|expir\\w+|url|uri|(?:user|file)?name|file|path|folder|rate|ratio|share"
               + "|percent|weight|users|rounds|iterations|timeout|ttl|seconds|algorithm|encoder)]?$");
@@ -49,6 +50,9 @@ public final class SecretNames {
 
   private static final Pattern GENERATED =
       Pattern.compile("(?=.*\\d)(?=.*[A-Za-z0-9]{16})[\\w+/=,-]{20,4000}");
+
+  private static final Pattern CARD_NUMBER =
+      Pattern.compile("[2-6](?:[ +-]?\\d){15}|3[04678](?:[ +-]?\\d){12,13}");
 
   private static final Pattern ARGUMENT =
       Pattern.compile("(?s)(?:--param=|-Dorca\\.param\\.)?+([^=]+)=(.*)");
@@ -116,6 +120,20 @@ public final class SecretNames {
     return CARDS_AND_CODES.matcher(name).find() && !isDescription(name);
   }
 
+  /** Tells whether a value starts and ends as a card's number does: with a Luhn check digit. */
+  public static boolean isCardNumber(String value) {
+    if (!CARD_NUMBER.matcher(value).matches()) {
+      return false;
+    }
+    String digits = value.replaceAll("\\D", "");
+    int sum = 0;
+    for (int i = 0; i < digits.length(); i++) {
+      int product = (digits.charAt(digits.length() - 1 - i) - '0') * (1 + i % 2);
+      sum += product / 10 + product % 10;
+    }
+    return sum % 10 == 0;
+  }
+
   /** Tells whether a name is that of a limit, a place or another fact that is never a secret. */
   public static boolean isDescription(String name) {
     return DESCRIPTIONS.matcher(name).find();
@@ -123,10 +141,15 @@ public final class SecretNames {
 
   /**
    * Returns a parameter's value for output: {@code ***} if it is a secret, and otherwise the value
-   * without the {@linkplain Addresses#maskPasswords passwords in its URLs}.
+   * without the {@linkplain Addresses#maskPasswords passwords in its URLs} and the secrets that it
+   * {@linkplain SecretField#inParameter names}.
    */
   public static String masked(String name, String value) {
-    return isSecret(name, value) ? Tokens.MASK : Addresses.maskPasswords(value);
+    return isSecret(name, value) ? Tokens.MASK : maskFields(Addresses.maskPasswords(value));
+  }
+
+  private static String maskFields(String value) {
+    return SecretField.mask(value, SecretField.inParameter(value));
   }
 
   /** Returns a command for an output: without secret parameters and the passwords in URLs. */
@@ -138,9 +161,13 @@ public final class SecretNames {
   /** Returns a word of a command for output, which may set a parameter as {@code name=value}. */
   public static String maskedArgument(String word) {
     Matcher parts = ARGUMENT.matcher(word);
-    return parts.matches() && isSecret(parts.group(1), parts.group(2))
-        ? word.substring(0, parts.start(2)) + Tokens.MASK
-        : Addresses.maskPasswords(word);
+    if (parts.matches() && isSecret(parts.group(1), parts.group(2))) {
+      return word.substring(0, parts.start(2)) + Tokens.MASK;
+    }
+    String shown = Addresses.maskPasswords(word);
+    return parts.reset(shown).matches()
+        ? shown.substring(0, parts.start(2)) + maskFields(parts.group(2))
+        : shown;
   }
 
   /**
@@ -155,10 +182,17 @@ public final class SecretNames {
     return shown;
   }
 
-  /** Returns the values of those parameters that are secrets. */
+  /**
+   * Returns the values of those parameters that are secrets, and the secrets that the others name.
+   */
   public static Stream<String> secrets(Map<String, String> parameters) {
     return parameters.entrySet().stream()
-        .filter(each -> isSecret(each.getKey(), each.getValue()))
-        .map(Map.Entry::getValue);
+        .flatMap(
+            each ->
+                isSecret(each.getKey(), each.getValue())
+                    ? Stream.of(each.getValue())
+                    : SecretField.inParameter(Addresses.maskPasswords(each.getValue())).stream()
+                        .map(SecretField::value)
+                        .filter(value -> !value.contains(Tokens.MASK)));
   }
 }

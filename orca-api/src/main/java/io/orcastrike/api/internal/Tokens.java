@@ -72,9 +72,19 @@ public final class Tokens {
     return WORD.matcher(secret).matches();
   }
 
-  /** Returns the tokens in a text that a client has sent, as they are written there. */
+  /**
+   * Returns the tokens in a text that a client has sent, as they are written there. A card's number
+   * is also returned as digits alone.
+   */
   public static Stream<String> find(String text) {
-    Stream<String> named = SecretField.in(text).stream().map(SecretField::value);
+    Stream<String> named =
+        SecretField.in(text).stream()
+            .map(SecretField::value)
+            .flatMap(
+                each ->
+                    SecretNames.isCardNumber(each)
+                        ? Stream.of(each, each.replaceAll("\\D", ""))
+                        : Stream.of(each));
     return text.contains("eyJ")
         ? Stream.concat(named, JWT.matcher(text).results().map(MatchResult::group))
         : named;
@@ -116,15 +126,8 @@ public final class Tokens {
   }
 
   private static String maskFields(String text) {
-    StringBuilder masked = new StringBuilder();
-    int copied = 0;
-    for (SecretField field : SecretField.in(text)) {
-      if (!field.isMessage()) {
-        masked.append(text, copied, field.start()).append(MASK);
-        copied = field.start() + field.value().length();
-      }
-    }
-    return copied == 0 ? text : masked.append(text, copied, text.length()).toString();
+    return SecretField.mask(
+        text, SecretField.in(text).stream().filter(each -> !each.isMessage()).toList());
   }
 
   /** Masks only secrets and known tokens, in a text that will pass {@link #mask} later. */
@@ -205,10 +208,15 @@ public final class Tokens {
     return Pattern.compile(start.equals(token) ? escaped : escaped + "[^\\s\"'&<]*+");
   }
 
-  /** The group is atomic, or each plus sign would double the work. */
+  /**
+   * The group is atomic, or each plus sign would double the work. JSON within a JSON string has up
+   * to three backslashes before a character, but a backslash must not take those of the next one.
+   */
   private static String encodings(MatchResult special) {
     String hex = Integer.toHexString(special.group().codePointAt(0));
     return Matcher.quoteReplacement(
-        "(?>(?i)%(?:25)?HEX|\\\\u0*HEX|&#?\\w+;|\\\\?\\x{HEX}|[ +])".replace("HEX", hex));
+        "(?>(?i)%(?:25)?HEX|\\\\{1,2}u0*HEX|&#?\\w+;|\\\\{0,MAX}\\x{HEX}|[ +])"
+            .replace("MAX", special.group().equals("\\") ? "1" : "3")
+            .replace("HEX", hex));
   }
 }

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretNamesTest {
   @Test
@@ -16,7 +19,7 @@ class SecretNamesTest {
         APIKEY X-Api-Key clientSecret AWS_SECRET_ACCESS_KEY secret_key accessToken token token2 jwt
         privateKey signing-key credentials basicAuth Authorization JSESSIONID sessionCookie
         cardNumber card[number] cc-number creditCard cvv cvv2 card_cvc securityCode otp otpCode TOTP
-        API_KEY_PROD clientSecretStaging token.admin authHeader
+        API_KEY_PROD clientSecretStaging token.admin authHeader cc-csc forgotPasswordToken
         """;
 
     assertThat(names.split("\\s+")).allMatch(SecretNames::isSecret);
@@ -30,6 +33,7 @@ class SecretNamesTest {
         wrongPasswordShare passwordResetRate tokenUrl token_type pageToken secretName apiKeyHeader
         key cacheKey partition-key Idempotency-Key passRate passengers bypass compass spin pinned
         author oauth authUrl sessions cardType cards japan footprint statusCode zipCode tokenProduct
+        passwordChangedAt password_updated_at forgotPassword
         """;
 
     assertThat(names.split("\\s+")).noneMatch(SecretNames::isSecret);
@@ -62,6 +66,50 @@ class SecretNamesTest {
   void masksASecretWithinOtherParametersUnlessItIsAWord() {
     assertThat(SecretNames.masked(Map.of("token", "a1b2c3", "url", "/a1b2c3/test", "pw", "test")))
         .containsEntry("url", "/***/test");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Authorization: Bearer §", "Accept: text/html, X-Api-Key:§; Via: a", "Cookie: §\nVia: a",
+        "-H 'X-Api-Key: §' -v", "{\"user\":\"ann\",\"password\":\"§\"}", "password=§&user=ann",
+        "-v --user ann --password § --size 1", "--token=§"
+      })
+  void masksASecretThatAParameterNames(String text) {
+    String masked = text.replace("§", "***");
+    for (String secret : List.of("s3-cret", "word", "***")) {
+      String value = text.replace("§", secret);
+
+      assertThat(SecretNames.masked(Map.of("a", value))).containsEntry("a", masked);
+      assertThat(SecretNames.maskedArgument("a=" + value)).isEqualTo("a=" + masked);
+    }
+    assertThat(SecretNames.secrets(Map.of("a", text.replace("§", "s3-cret"))))
+        .containsExactly("s3-cret");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "auth:8080,token:8081", "Accept: text/html", "I lost my password: what now?",
+        "{\"maxToken\":200}", "/items?pageToken=a1", "--auth basic --password-file a --token --fast"
+      })
+  void keepsAnOrdinaryParameter(String value) {
+    assertThat(SecretNames.masked("a", value)).isEqualTo(value);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        ";a: ",
+        "-a \"",
+        "x-",
+        "\"value\":\"",
+        "\"type\":\"a\",\"value\":1,",
+        "pin': rejected value "
+      })
+  @Timeout(30)
+  void copesWithALongParameter(String piece) {
+    assertThat(SecretNames.masked("a", piece.repeat(50_000))).startsWith(piece);
   }
 
   @Test

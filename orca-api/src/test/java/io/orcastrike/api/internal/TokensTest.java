@@ -37,6 +37,9 @@ class TokensTest {
         "[\"{\\\"Authorization\\\":\\\"Basic X\\\"}\"]",
         "{headers: {Authorization: 'ApiKey X",
         "Login{token=X}",
+        "{\"credentials\":[{\"type\":\"password\",\"temporary\":false,\"value\":\"X\"}]}",
+        "[{\"value\":\"X\",\"type\":\"password\"},{\"value\":\"a1\",\"type\":\"city\"}]",
+        "on field 'newPassword': rejected value [X]; on field 'zip': rejected value [1a]",
         "{\"input\": {\"email\": \"ann@shop\", \"password\": \"X\"}}",
         "name=ann&user%5Bpassword%5D=X&cvv=X",
         "<input type=password name=new_password value='X'>",
@@ -45,6 +48,28 @@ class TokensTest {
       })
   void masksOnlyTheToken(String text) {
     assertThat(mask(text.replace("X", "a1/b+c!="))).isEqualTo(text.replace("X", "***"));
+  }
+
+  @Test
+  void findsACardByItsCheckDigit() {
+    String sent = "{\"card\":{\"number\":\"4000 0566 5566 5556\"}}";
+
+    assertThat(Tokens.find(sent)).containsExactly("4000 0566 5566 5556", "4000056655665556");
+    assertThat(mask(sent)).isEqualTo("{\"card\":{\"number\":\"***\"}}");
+  }
+
+  @Test
+  void masksAPasswordInJsonWithinAJsonString() {
+    String text = "\"[\\\"pass\\\\\\\"\\\\u00fc/1\\\"]\"";
+
+    assertThat(Tokens.maskExact(text, same -> same, List.of("pass\"ü/1")))
+        .isEqualTo("\"[\\\"***\\\"]\"");
+  }
+
+  @Test
+  void masksAPasswordThatOnlyResemblesAMessage() {
+    assertThat(mask("{\"pwd\":\"blue-horse\",\"pin\":\"myDog\"}"))
+        .isEqualTo("{\"pwd\":\"***\",\"pin\":\"***\"}");
   }
 
   @Test
@@ -103,6 +128,10 @@ class TokensTest {
         "{\"passwordLength\": 128, \"auth\": \"FAILED\"} Wrong password: try again",
         "GET /login?auth=basic&rememberPassword=true",
         "{\"password\": \"密码不能为空\"}",
+        "{\"password\":\"tooShort\",\"newPassword\":\"must-not-be-blank\"}",
+        "[{\"type\":\"password\"},{\"value\":\"a1\"},{\"type\":\"password\"}]",
+        "{\"number\":\"4000056655665557\",\"orderId\":4000056655665556,\"card\":\"visa-1\"}",
+        "on field 'password': rejected value [null]; codes [NotNull]",
         "cannot read keyJson",
         "GET /items?pageToken={page}"
       })

@@ -2,6 +2,7 @@ package io.orcastrike.cli;
 
 import io.orcastrike.api.internal.Addresses;
 import io.orcastrike.api.internal.SecretNames;
+import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.cli.command.AclCommand;
 import io.orcastrike.cli.command.CheckCommand;
 import io.orcastrike.cli.command.CompareCommand;
@@ -310,6 +311,10 @@ final class Cli {
     String masked = plain(exception);
     for (String argument : arguments) {
       String value = argument.replaceFirst("^--?[\\w-]+=", "");
+      String[] pair = value.splitWithDelimiters("[=:\\s]", 2); // the = may be mistyped
+      if (pair.length == 3 && SecretNames.isSecret(pair[0], pair[2])) {
+        masked = masked.replace(value, pair[0] + pair[1] + Tokens.MASK);
+      }
       if (ADDRESS.matcher(value).find()) {
         masked = masked.replace(value, mask.apply(value));
       }

@@ -390,6 +390,7 @@ class CliTest {
   @Test
   void describesExpectedOptionValue() {
     refused("option '--param' should be NAME=VALUE but was abc", "run", shop(), "--param", "abc");
+    refused("but was password:***", "run", shop(), "--param", "password:Zqx86x");
     refused("--param must have a name before \"=\", was \"=3\"", "run", shop(), "--param", "=3");
     refused("--tag must have a name before", "run", shop(), "--tag", "=3");
     refused("'nonsense' is not a number such as 0.1", "run", shop(), "--scale", "nonsense");

@@ -56,6 +56,7 @@ class SecretsTest {
         "a --json '{\"pan\": 4111111111111111, \"otpCode\": 481516}'",
         "a -d 'account=4111111111111111&pin=737'",
         "a -d '<Card><Number>4111111111111111</Number><CVV>737</CVV></Card>'",
+        "a -d cc-csc=737",
         "a -F cc-number=4111111111111111 -F securityCode=737",
         "'a/verify?otp=481516' -H 'X-OTP: 481516'"
       })

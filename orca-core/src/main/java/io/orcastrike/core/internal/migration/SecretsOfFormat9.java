@@ -9,6 +9,7 @@ import io.orcastrike.api.internal.SecretNames;
 import io.orcastrike.api.internal.Tokens;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +36,32 @@ final class SecretsOfFormat9 {
     secrets.maskRun(result.at("/baseline/reference"));
     secrets.maskChanges(result.path("baseline"));
     secrets.maskEverywhere(result);
+    maskRequests(result);
+  }
+
+  /** Masks the queries in the names of requests, unless two would then share a name. */
+  private static void maskRequests(ObjectNode result) {
+    IdentityHashMap<ObjectNode, ObjectNode> renamed = new IdentityHashMap<>();
+    for (JsonNode node : result.findValues("steps")) {
+      if (node instanceof ObjectNode steps) {
+        ObjectNode masked = steps.objectNode();
+        steps.properties().forEach(each -> masked.set(maskQuery(each.getKey()), each.getValue()));
+        if (masked.size() < steps.size()) {
+          return;
+        }
+        if (!masked.equals(steps)) {
+          renamed.put(steps, masked);
+        }
+      }
+    }
+    if (!renamed.isEmpty()) {
+      renamed.forEach((steps, masked) -> steps.removeAll().setAll(masked));
+      replace(result, SecretsOfFormat9::maskQuery);
+    }
+  }
+
+  private static String maskQuery(String text) {
+    return text.contains("?") ? maskFields(text) : text;
   }
 
   /** A record of a history lacks the parameters, so only a name can give a secret away. */
@@ -42,7 +69,7 @@ final class SecretsOfFormat9 {
     if (record.has("reason")) {
       record.set("reason", replace(record.get("reason"), SecretsOfFormat9::maskFields));
     }
-    replace(record.path("measures"), text -> text.contains("?") ? maskFields(text) : text);
+    replace(record.path("measures"), SecretsOfFormat9::maskQuery);
   }
 
   private void maskRun(JsonNode report) {

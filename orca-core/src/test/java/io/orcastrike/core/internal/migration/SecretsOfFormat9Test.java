@@ -69,6 +69,18 @@ class SecretsOfFormat9Test {
   }
 
   @Test
+  void masksTheNamesOfRequestsUnlessTwoWouldMerge() throws IOException {
+    String json =
+        """
+        {"steps": {"GET /in?pw=a1": 1, "GET /%s?pw=b2": 2}, "reasons": ["GET /in?pw=a1 failed"]}
+        """;
+
+    assertThat(masked(json.formatted("out")).toString())
+        .contains("\"GET /in?pw=***\":1", "\"GET /out?pw=***\":2", "GET /in?pw=*** failed");
+    assertThat(masked(json.formatted("in")).path("steps")).hasSize(2);
+  }
+
+  @Test
   void dropsTheValuesOfAChangedSecret() throws IOException {
     ObjectNode result =
         masked(

@@ -154,7 +154,7 @@ public final class CallValues {
     }
     boolean isUser =
         isLogin
-            && !Secrets.isCardNumber(value)
+            && !SecretNames.isCardNumber(value)
             && (USER.matcher(name).matches() || passwords.isUserInput(field));
     // A password like "admin" may also be a name or path.
     boolean isRepeatedSecret = variables.isSecret(value) && Tokens.isGenerated(value);

@@ -33,8 +33,6 @@ public final class Secrets {
           JWT
               + "|([sr]k[-_]|gh[pousr]_|github_pat_|glpat-|xox[a-z]-|AIza|hf_)(?=.*\\d)[\\w-]{16,}"
               + "|A[KS]IA[A-Z0-9]{16}|(?s)-----BEGIN [A-Z ]*PRIVATE KEY.*");
-  private static final Pattern CARD_NUMBER =
-      Pattern.compile("[2-6](?:[ +-]?\\d){15}|3[04678](?:[ +-]?\\d){12,13}");
   private static final Pattern LONG_RUN = Pattern.compile("[A-Za-z0-9]{20,}");
 
   /** After a name: {@code <name>value</name>}, also with attributes or CDATA. */
@@ -83,21 +81,8 @@ public final class Secrets {
     }
     return MAYBE_KEY.matcher(words).matches()
         ? isOpaque(value)
-        : !NOT_A_KEY.matcher(words).matches() && (isRandom(value) || isCardNumber(value));
-  }
-
-  /** Tells whether a value starts and ends as a card's number does: with a Luhn check digit. */
-  static boolean isCardNumber(String value) {
-    if (!CARD_NUMBER.matcher(value).matches()) {
-      return false;
-    }
-    String digits = value.replaceAll("\\D", "");
-    int sum = 0;
-    for (int i = 0; i < digits.length(); i++) {
-      int product = (digits.charAt(digits.length() - 1 - i) - '0') * (1 + i % 2);
-      sum += product / 10 + product % 10;
-    }
-    return sum % 10 == 0;
+        : !NOT_A_KEY.matcher(words).matches()
+            && (isRandom(value) || SecretNames.isCardNumber(value));
   }
 
   /** Tells whether a value has the form of a JWT or of a well-known service's key. */
