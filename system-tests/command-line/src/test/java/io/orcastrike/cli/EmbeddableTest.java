@@ -53,6 +53,10 @@ class EmbeddableTest {
           "http.internal.warmup.HttpWarmUp.WARMING",
           // Keeps TLS sessions apart, also in a context that several clients share.
           "http.internal.socket.TlsSessions.KEYS",
+          // A bounded number of idle XML parsers, which hold only the JDK's classes.
+          "http.internal.xml.Xml.IDLE",
+          // Whether a name is a secret's, for a bounded number of names.
+          "api.internal.SecretNames.ANSWERS",
           // Idle buffers have one bound for all clients.
           "http.internal.socket.Buffers.FREE_SMALL",
           "http.internal.socket.Buffers.FREE_LARGE",

@@ -31,8 +31,7 @@ class SwarmRefusalTest {
       swarm.drones();
       wary.awaitText("waiting for runs");
       SwarmResult result =
-          swarm.leadRefused(
-              2, "1 of 2 drones joined (willing); wary refused: this drone may not run ");
+          swarm.leadRefused(2, "0 of 2 drones joined; wary refused: this drone may not run ");
       assertThat(result.json().path("reasons").path(0).asText())
           .endsWith(
               "it may run nothing: see --allow; the swarm has only 1 drone for this run (willing)");
