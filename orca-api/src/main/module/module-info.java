@@ -11,6 +11,7 @@ module io.orcastrike.api {
       io.orcastrike.grpc,
       io.orcastrike.http,
       io.orcastrike.http.websocket,
+      io.orcastrike.importer,
       io.orcastrike.junit,
       io.orcastrike.maven,
       io.orcastrike.otlp,

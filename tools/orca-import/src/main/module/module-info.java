@@ -6,7 +6,7 @@ module io.orcastrike.importer {
   requires info.picocli;
   requires java.compiler;
   requires org.jsoup;
-  requires static io.orcastrike.api;
+  requires io.orcastrike.api;
   requires static io.soabase.recordbuilder.core;
   requires static org.jspecify;
 
