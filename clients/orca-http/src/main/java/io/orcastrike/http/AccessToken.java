@@ -36,9 +36,10 @@ public final class AccessToken {
    * Returns the current token as text, without a prefix such as {@code Bearer}. Call this for each
    * request, since that is what renews the token.
    *
-   * <p>The user's calls with the token's own {@link Http} client recognise the text, from six
-   * characters on, and mask it. If a call of this iteration to the client's target has it in a
-   * header or in its address, a 401 renews it there. Other clients, such as gRPC's, do neither.
+   * <p>Orca masks the text in the user's errors and logs, from six characters on, whichever client
+   * quotes it. If a call of this iteration to the target of the token's own {@link Http} client has
+   * it in a header or in its address, a 401 renews it there. Other clients, such as gRPC's, do not
+   * renew it.
    *
    * @throws IOException if the login gives none in time, and the last one has expired
    */

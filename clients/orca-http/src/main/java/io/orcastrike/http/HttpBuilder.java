@@ -320,6 +320,9 @@ public final class HttpBuilder {
   /**
    * Opens a new connection for each request, like one-time clients. The limit then applies to
    * concurrent connections.
+   *
+   * <p>Linux runs out of ports at about 470 connections per second to one address, unless {@code
+   * net.ipv4.tcp_tw_reuse} is 1.
    */
   public HttpBuilder withoutKeepAlive() {
     keepAlive = false;
@@ -352,6 +355,8 @@ public final class HttpBuilder {
    * <p>A user's own requests share one connection, up to the server's stream limit. A shared pool
    * opens connections up to its limit before it puts several requests on one.
    *
+   * <p>A download receives at most 1 MB per network round trip, which limits its speed.
+   *
    * <p>Needs the dependency {@code io.orcastrike:orca-http2}, which the command line has. Without
    * it, {@link #open} throws an {@link IllegalStateException}.
    */
@@ -360,7 +365,10 @@ public final class HttpBuilder {
     return this;
   }
 
-  /** Does not request compressed bodies. */
+  /**
+   * Does not request compressed bodies. By default, a call sends {@code Accept-Encoding: gzip},
+   * unless you set that header yourself or the call has a {@code Range} header.
+   */
   public HttpBuilder withoutGzip() {
     gzip = false;
     return this;
@@ -534,7 +542,12 @@ public final class HttpBuilder {
     return this;
   }
 
-  /** Uses the JDK's TLS even if {@code orca-native-tls} is present, as on the command line. */
+  /**
+   * Uses the JDK's TLS even if {@code orca-native-tls} is present, as on the command line.
+   *
+   * <p>Call this if the server requires DHE cipher suites, renegotiates TLS more than once on a
+   * connection, has an Ed25519 or RSA-PSS key, or has a P-521 key with TLS 1.3.
+   */
   public HttpBuilder withoutNativeTls() {
     security = security.onJdk();
     return this;

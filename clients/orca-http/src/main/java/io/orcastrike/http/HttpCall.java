@@ -375,7 +375,7 @@ public final class HttpCall {
    * target and not {@linkplain HttpBuilder#excludeResources excluded}. Each user caches and
    * revalidates them as a browser does. If a resource fails to load, the step still succeeds, but
    * the check {@code resources loaded} fails, and an error of the phase {@code resources} names it.
-   * Like any check, it fails the run by default if it fails over 30% of the time. An {@linkplain
+   * Like any check, it fails the run by default if it fails over 5% of the time. An {@linkplain
    * Http#unmeasured unmeasured} call throws that error.
    */
   public HttpCall withResources() {

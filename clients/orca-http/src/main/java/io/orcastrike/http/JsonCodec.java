@@ -11,7 +11,17 @@ import org.jspecify.annotations.Nullable;
  * <p>Must be safe for use by many threads.
  */
 public interface JsonCodec {
-  /** Returns a new codec of the kind that a client has by default. Reuse it: it caches types. */
+  /**
+   * Returns a new codec of the kind that a client has by default. Reuse it: it caches types.
+   *
+   * <p>It uses Orca's private copy of Jackson, and honours the annotations of your Jackson 2 or 3.
+   * On the module path, open the package of your classes to {@code io.orcastrike.shaded}.
+   *
+   * <p>A {@code JsonNode}, a Kotlin class and a class with a custom serializer are converted by
+   * your own Jackson. For dates in such a class, Jackson 2 needs {@code jackson-datatype-jsr310}. A
+   * project declares Jackson as a dependency; a test in a single file gets Jackson 2 from the
+   * command line.
+   */
   static JsonCodec builtIn() {
     return new BuiltInCodec();
   }

@@ -133,6 +133,8 @@ public final class Response extends JsonText implements ResponseDetails {
    * {@code Content-Type} is {@code text/xml} or {@code application/xml}, or ends in {@code +xml}.
    * XHTML and everything else is read as HTML. The charset is that of {@link #text}.
    *
+   * <p>The {@code DOCTYPE} of XML is skipped, and nothing that it names is loaded.
+   *
    * @throws NoSuchElementException if XML is invalid, or nested more than 500 elements deep
    */
   public Page page() {
