@@ -13,6 +13,10 @@ import java.util.Set;
  * Watches the system under test from the leader. Its series become part of the run's journal,
  * progress and result. A probe that fails or hangs causes a warning, and never stops the load.
  *
+ * <p>If {@code orca-probes} is on the class path, a series of the kind {@code PENDING} or {@code
+ * WAITING} counts as a queue in the diagnosis. To collect more than numbers, and to add findings of
+ * your own, provide an {@link Analysis} too.
+ *
  * <p>One probe may serve many runs, as in a capacity search.
  */
 @Experimental

@@ -50,7 +50,8 @@ public interface ResultSink extends AutoCloseable {
 
   /**
    * Receives the final report, whose verdict is about the load alone. To fail the run if this
-   * throws an exception, make the sink {@linkplain IntervalSink#required required}.
+   * throws an exception, make the sink {@linkplain IntervalSink#required required}. The call is
+   * interrupted after 60 seconds, or after 5 seconds if the load never started.
    */
   default void ended(RunReport report) throws Exception {}
 
@@ -63,7 +64,8 @@ public interface ResultSink extends AutoCloseable {
 
   /**
    * Releases the sink's resources. Called even if other methods threw. An exception is only logged,
-   * so finish all writing, and flush any buffer, in {@link #ended}.
+   * so finish all writing, and flush any buffer, in {@link #ended}, and again in {@link #concluded}
+   * if the sink writes there.
    */
   @Override
   default void close() throws Exception {}

@@ -10,6 +10,20 @@ import java.util.Optional;
  * messages may be lost, duplicated, delayed or reordered. Callers number and retransmit the
  * important ones.
  *
+ * <p>An implementation follows these rules:
+ *
+ * <ul>
+ *   <li>It delivers messages in order while the connection is healthy, and gives each subscriber
+ *       its own copy of the bytes.
+ *   <li>It uses neither persistence nor durable queues, because old messages can disturb a run.
+ *   <li>It escapes colons, braces, dots and hyphens in channel names if the broker treats them as
+ *       patterns.
+ *   <li>It drops the oldest messages of a slow subscriber instead of blocking other subscribers. A
+ *       {@link Mailbox} does that.
+ *   <li>It notices a dead connection within seconds, by means of heartbeats. It then reconnects and
+ *       subscribes again.
+ * </ul>
+ *
  * <p>Implementations are safe for use by many threads.
  */
 public interface Transport extends AutoCloseable {
@@ -22,8 +36,8 @@ public interface Transport extends AutoCloseable {
    * threads. It may block for a bounded time.
    *
    * @param message at most {@link #MAX_BYTES}
-   * @throws IOException if this or an earlier message apparently was not sent; the caller continues
-   *     and retransmits
+   * @throws IOException if sending takes too long, or this or an earlier message apparently was not
+   *     sent; the caller continues and retransmits
    */
   void publish(String channel, byte[] message) throws IOException;
 
@@ -46,7 +60,8 @@ public interface Transport extends AutoCloseable {
 
   /**
    * Subscribes to future messages on the channels. The leader and drones call this at startup. A
-   * drone then adds the channels of each run.
+   * drone then adds the channels of each run. It returns only after the broker has confirmed the
+   * subscription.
    *
    * @throws IOException if subscribing fails
    */
@@ -60,7 +75,11 @@ public interface Transport extends AutoCloseable {
     return true;
   }
 
-  /** Ends all subscriptions and releases resources. Later calls are refused. */
+  /**
+   * Sends pending messages, ends all subscriptions, and releases threads and connections. It may be
+   * called more than once. Afterwards, {@link #publish} and {@link #subscribe} throw an {@link
+   * IOException} whose message contains "closed".
+   */
   @Override
   void close();
 
@@ -79,7 +98,7 @@ public interface Transport extends AutoCloseable {
     Optional<byte[]> next(Duration timeout) throws InterruptedException;
 
     /**
-     * Subscribes to another channel.
+     * Subscribes to another channel, and returns only after the broker has confirmed that.
      *
      * @throws IOException if subscribing fails
      */
