@@ -31,7 +31,9 @@ public interface LoadTest {
    * method nor {@link #tearDown}.
    *
    * <p>It runs on a virtual thread, which is interrupted after 10 minutes, or if the run is
-   * stopped. {@code tearDown} then waits up to 30 seconds for it to end.
+   * stopped. The interrupt closes a socket that it waits for, so let {@code tearDown} open its own
+   * connection. {@code tearDown} waits up to 30 seconds for it to end, and then begins with a
+   * warning.
    *
    * @return values for every drone's {@link DroneContext#values()} and for {@link #tearDown}; at
    *     most 32 KB in all, and never a secret. For more data, see {@link Feeder#fromSetUp}.
@@ -46,7 +48,7 @@ public interface LoadTest {
    * Cleans up after {@link #setUp}, once per run, on the leader, whatever the outcome. It is called
    * on the object that {@code setUp} was called on, before the drones are released to other runs.
    * It is not called when the leader's process is killed. It is interrupted after 2 minutes, or if
-   * the run is aborted meanwhile.
+   * the run is aborted meanwhile, as by a second Ctrl-C. The result is still written.
    *
    * @param values what {@code setUp} returned, empty when it failed
    * @throws Exception if cleanup fails; this is reported as a warning and does not change the
@@ -71,7 +73,8 @@ public interface LoadTest {
    *
    * <p>It is interrupted after two minutes, and the leader waits for it before it calls {@link
    * #tearDown}. The limit is 10 s from the start of the call if the load did not end normally, or
-   * if the run is stopped or aborted during the call.
+   * if the run is stopped or aborted during the call. Such a run counts as stopped or aborted, even
+   * if its load was complete.
    *
    * @throws Exception if cleanup fails; this is reported as a warning and does not change the
    *     result

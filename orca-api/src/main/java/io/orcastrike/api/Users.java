@@ -10,12 +10,13 @@ import java.util.Optional;
  * The closed model: users, each running one iteration after another.
  *
  * <p>If an exception ends an iteration and no pause followed the failure, the user waits as long as
- * one of the scenario's pauses takes on average, so that failures do not raise the load. If the
- * scenario succeeds without pauses, the user waits until the failed iteration has lasted as long as
- * an average successful one, but at most 1 s. Until the scenario has paused or succeeded once, the
- * wait is 1 s. Both {@link #pacing} and {@link #pauseBetween} replace this wait. An exception
- * outside any step is seen only when it ends the iteration, so a pause in a {@code finally} block
- * does not replace the wait.
+ * one of the scenario's pauses takes on average, so that failures do not raise the load. Until the
+ * scenario has paused, or one iteration has succeeded without a failed step, the wait is 1 s. These
+ * waits count as {@link Metric#failedTime}. If the scenario succeeds without pauses, the user waits
+ * until the failed iteration has lasted as long as an average successful one, but at most 1 s. Both
+ * {@link #pacing} and {@link #pauseBetween} replace the wait. Neither they nor the wait of a
+ * scenario without pauses count as failed time. An exception outside any step is seen only when it
+ * ends the iteration, so a pause in a {@code finally} block does not replace the wait.
  *
  * <p>A user whom a ramp down removes finishes its iteration, within the {@linkplain #grace grace
  * period}.
