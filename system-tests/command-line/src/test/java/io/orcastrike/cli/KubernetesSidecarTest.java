@@ -66,7 +66,7 @@ class KubernetesSidecarTest {
     String fault =
         """
         case "$*" in
-          'get pods'*) if [ -e fetched ]; then exit 1; fi ;;
+          'get pods'*) if [ -e fetched ] || mkdir 'failed list'; then exit 1; fi ;;
           'get pod '* | exec*) if mkdir "failed $1 ${5##*/}"; then exit 1; fi ;;
         esac
         """;
@@ -77,6 +77,12 @@ class KubernetesSidecarTest {
   void endsIfTheLeadersPodIsDeleted() throws Exception {
     String fault = "if [ $2 = pod ]; then echo 'Error from server (NotFound)' >&2; exit 1; fi";
     assertRun(RUNNING, fault, "(NotFound)", 3);
+  }
+
+  @Test
+  void endsIfPodsMayNotBeListed() throws Exception {
+    String fault = "if [ $2 = pods ]; then echo 'Error from server (Forbidden)' >&2; exit 1; fi";
+    assertRun(RUNNING, fault, "(Forbidden)", 3);
   }
 
   private void assertRun(String sidecar, String fault, String text, int exitCode) throws Exception {

@@ -107,7 +107,7 @@ public final class ClusterRun implements AutoCloseable {
     long start = System.nanoTime();
     long lastAccepted = start;
     while (System.nanoTime() - start < MAX_START.toNanos()) {
-      List<PodState> pods = pods();
+      List<PodState> pods = pods(askPatiently("(Forbidden)", listPods()));
       printObstacles(pods);
       List<ClusterWarning> warnings = warnings();
       warnings.forEach(warning -> printOnce(warning.text()));
@@ -167,20 +167,32 @@ public final class ClusterRun implements AutoCloseable {
     }
   }
 
-  private List<PodState> pods() throws CliException, InterruptedException {
-    JsonNode found = kubectl.ask("", "get", "pods", "-o", "json", "--selector=" + OF_RUN + name);
-    return found.path("items").valueStream().map(PodState::of).toList();
+  private String[] listPods() {
+    return new String[] {"get", "pods", "-o", "json", "--selector=" + OF_RUN + name};
   }
 
-  /** Waits for a cluster that does not answer, since the run goes on without its API server. */
+  private static List<PodState> pods(JsonNode list) {
+    return list.path("items").valueStream().map(PodState::of).toList();
+  }
+
   private PodState leader(String pod) throws CliException, InterruptedException {
+    return PodState.of(askPatiently("(NotFound)", "get", "pod", pod, "-o", "json"));
+  }
+
+  /**
+   * Waits for a cluster that does not answer, since the run goes on without its API server.
+   *
+   * @param hopeless the reason of a refusal that waiting would not change
+   */
+  private JsonNode askPatiently(String hopeless, String... arguments)
+      throws CliException, InterruptedException {
     long start = System.nanoTime();
     while (true) {
       try {
-        return PodState.of(kubectl.ask("", "get", "pod", pod, "-o", "json"));
+        return kubectl.ask("", arguments);
       } catch (CliException e) {
-        boolean isGone = String.valueOf(e.getMessage()).contains("(NotFound)");
-        if (isGone || System.nanoTime() - start > MAX_OUTAGE.toNanos()) {
+        if (String.valueOf(e.getMessage()).contains(hopeless)
+            || System.nanoTime() - start > MAX_OUTAGE.toNanos()) {
           throw e;
         }
         printOnce(
@@ -243,7 +255,7 @@ public final class ClusterRun implements AutoCloseable {
       throw new IOException("cannot fetch the results: " + e.getCause(), e);
     }
     try {
-      printObstacles(pods());
+      printObstacles(pods(kubectl.ask("", listPods())));
     } catch (CliException e) {
       printObstacles(List.of(leader)); // the verdict does not need the other pods
     }
