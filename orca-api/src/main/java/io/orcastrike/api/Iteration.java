@@ -243,9 +243,10 @@ public interface Iteration {
 
   /**
    * Ends the iteration as failed, and makes its user leave permanently, as after a failed login.
-   * The user's state is closed, and it starts no further iteration, even if the load rises again.
-   * The rest of its time counts as {@link Metric#failedTime}. An arrival has only this iteration,
-   * which simply fails. The report lists the reason among the errors.
+   * The user's state is closed, and it starts no further iteration, even if the load rises again or
+   * has {@link Users#newSessionPerIteration}. The rest of its time counts as {@link
+   * Metric#failedTime}. An arrival has only this iteration, which simply fails. The report lists
+   * the reason among the errors.
    *
    * <pre>{@code
    * if (user.request().continueOnFailure().post("/login").failed()) {

@@ -31,9 +31,9 @@ public interface LoadTest {
    * method nor {@link #tearDown}.
    *
    * <p>It runs on a virtual thread, which is interrupted after 10 minutes, or if the run is
-   * stopped. The interrupt closes a socket that it waits for, so let {@code tearDown} open its own
-   * connection. {@code tearDown} waits up to 30 seconds for it to end, and then begins with a
-   * warning.
+   * stopped. The interrupt closes any socket that the thread waits for, so let {@code tearDown}
+   * open its own connection. If this method has not ended 30 seconds later, {@code tearDown} begins
+   * anyway, with a warning.
    *
    * @return values for every drone's {@link DroneContext#values()} and for {@link #tearDown}; at
    *     most 32 KB in all, and never a secret. For more data, see {@link Feeder#fromSetUp}.
@@ -69,7 +69,8 @@ public interface LoadTest {
   /**
    * Cleans up on a drone, once per run, even if {@link #prepare} failed. Most tests need none. It
    * is called after the users' state is closed, while the drone's {@linkplain
-   * DroneContext#closeAtEnd resources} are still open, so it can delete what the load created.
+   * DroneContext#closeAtEnd resources} are still open, so it can delete what the load created,
+   * except what a {@link Ledger} or a final check must still find.
    *
    * <p>It is interrupted after two minutes, and the leader waits for it before it calls {@link
    * #tearDown}. The limit is 10 s from the start of the call if the load did not end normally, or
