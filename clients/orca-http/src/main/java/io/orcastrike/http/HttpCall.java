@@ -407,6 +407,8 @@ public final class HttpCall {
    * also for an upload. It may be longer than these. The other timeouts still apply, and the
    * resources of a page keep the client's.
    *
+   * <p>For {@link #events}, it limits the whole response, even if the stream is held or kept.
+   *
    * @param timeout 1 ms to 1 day
    */
   public HttpCall timeout(Duration timeout) {
