@@ -204,7 +204,8 @@ class EventStreamEndsTest {
       assertThatIOException()
           .isThrownBy(() -> impatient.user(it).step("s").events("GET", "/s").timeout(ofMinutes(2)))
           .withMessageContaining("timed out after 50 ms")
-          .withMessageEndingWith("; to wait longer, put timeout(...) before events(...)");
+          .withMessageEndingWith(
+              "; to wait longer, put timeout(...) before events(...); it limits the whole stream");
       assertThatIOException()
           .isThrownBy(() -> impatient.user(it).step("s").timeout(ofMillis(50)).events("GET", "/s"))
           .withMessageNotContaining("before events");

@@ -206,7 +206,8 @@ final class EventCall implements Receiver {
             && timeout.isFirstByte()
             && call.request().timeouts().call() == null
         ? new HttpTimeoutException(
-            timeout.getMessage() + "; to wait longer, put timeout(...) before events(...)")
+            timeout.getMessage()
+                + "; to wait longer, put timeout(...) before events(...); it limits the whole stream")
         : failure;
   }
 
