@@ -31,7 +31,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
  *   <li>{@code orca.smoke}: whether runs are short and small; false
  *   <li>{@code orca.smoke.scale}: the load factor of a smoke run; 0.1
  *   <li>{@code orca.smoke.duration}: its maximum duration; 10s
- *   <li>{@code orca.smoke.failures}: the share of iterations that may fail; 0
+ *   <li>{@code orca.smoke.failures}: the share of requests and iterations that may fail; 0
  *   <li>{@code orca.maxLag}: the lag up to which times are taken as measured; 0ms
  *   <li>{@code orca.out}: the folder of all reports; target/orca
  *   <li>{@code orca.baseline}, {@code orca.baselineReadOnly}, {@code orca.baselineAccept}, {@code

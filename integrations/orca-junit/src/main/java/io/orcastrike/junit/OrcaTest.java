@@ -30,9 +30,9 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * parallel, load tests take turns.
  *
  * <p>{@code -Dorca.smoke=true} turns every test into a short, small smoke run, which checks only
- * that the load test works. It fails when iterations do, or when the load does not begin or end as
- * it should. It does not check figures, which mean little at a tenth of the load: the plan's
- * thresholds appear in the report but do not fail the test, and the method is not called.
+ * that the load test works. It fails when requests or iterations do, or when the load does not
+ * begin or end as it should. It does not check figures, which mean little at a tenth of the load:
+ * only the thresholds on writes and leaks apply, and the method is not called.
  *
  * <p>If another extension takes over the method, as {@code @QuarkusTest} does, no load runs and the
  * test fails. Use an {@link OrcaRunner} there.

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * What to do about each kind of finding, unless it has its own remedy. The guide to diagnosis says
- * more about each.
+ * more about some.
  */
 public final class Remedies {
   private Remedies() {}
