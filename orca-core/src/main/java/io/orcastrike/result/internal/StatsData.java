@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -210,7 +212,17 @@ public record StatsData(
 
   /** Returns a node and all below it, each followed by its own parts. */
   public static Stream<Stats> nodes(Stats root) {
-    return Stream.concat(Stream.of(root), root.children().stream().flatMap(StatsData::nodes));
+    List<Stats> nodes = new ArrayList<>();
+    visit(root, nodes::add);
+    return nodes.stream();
+  }
+
+  /** Nested streams would be too slow, since a run may search for each of 1,000 names. */
+  private static void visit(Stats root, Consumer<Stats> action) {
+    action.accept(root);
+    for (Stats child : root.children()) {
+      visit(child, action);
+    }
   }
 
   /** Tells whether a group spends notable time outside its steps, as a poll does. */
@@ -307,25 +319,32 @@ public record StatsData(
 
   @Override
   public Stats step(String wanted) {
-    return joinSteps(wanted, outerSteps(this).filter(each -> each.name().equals(wanted)).toList());
+    return joinSteps(wanted, outerSteps(this, wanted::equals));
   }
 
   /** Returns {@link #step} of every name at once. */
   public static Map<String, Stats> steps(Stats within) {
     Map<String, Stats> steps = new HashMap<>();
-    outerSteps(within)
+    outerSteps(within, name -> true).stream()
         .collect(Collectors.groupingBy(Stats::name))
         .forEach((name, found) -> steps.put(name, joinSteps(name, found)));
     return steps;
   }
 
   /** Returns the steps below a node, except those directly inside a step of the same name. */
-  private static Stream<Stats> outerSteps(Stats within) {
-    return nodes(within)
-        .flatMap(
-            parent ->
-                parent.children().stream()
-                    .filter(each -> isStep(each, each.name()) && !isStep(parent, each.name())));
+  private static List<Stats> outerSteps(Stats within, Predicate<String> isWanted) {
+    List<Stats> steps = new ArrayList<>();
+    visit(
+        within,
+        parent -> {
+          for (Stats child : parent.children()) {
+            String name = child.name();
+            if (isWanted.test(name) && isStep(child, name) && !isStep(parent, name)) {
+              steps.add(child);
+            }
+          }
+        });
+    return steps;
   }
 
   private static Stats joinSteps(String name, List<Stats> found) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Groups of errors over drones and time; at most 100, the rest under "other".
@@ -19,6 +20,9 @@ import java.util.SequencedMap;
  */
 public final class ErrorAggregator {
   private final Map<ErrorKey, Group> groups = new LinkedHashMap<>();
+
+  /** Kept until more errors arrive, since a threshold on each request asks once for each name. */
+  private @Nullable List<ErrorGroup> built;
 
   private static final class Group {
     private final Map<Long, String> samples = new LinkedHashMap<>();
@@ -69,6 +73,7 @@ public final class ErrorAggregator {
 
   public void add(MetricsSnapshot snapshot) {
     for (MetricsSnapshot.Failures part : snapshot.errors()) {
+      built = null;
       boolean isKept =
           groups.size() < MetricLimits.MAX_ERROR_GROUPS || groups.containsKey(part.key());
       MetricsSnapshot.Failures added = isKept ? part : part.asOther();
@@ -80,6 +85,13 @@ public final class ErrorAggregator {
 
   /** Returns the groups, most frequent first, then by their first time and by name. */
   public List<ErrorGroup> groups() {
+    if (built == null) {
+      built = build();
+    }
+    return built;
+  }
+
+  private List<ErrorGroup> build() {
     return groups.entrySet().stream()
         .map(each -> each.getValue().build(each.getKey()))
         .sorted(

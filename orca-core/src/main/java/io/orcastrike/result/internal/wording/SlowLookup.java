@@ -7,6 +7,7 @@ import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.StatsData;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,13 +19,16 @@ import java.util.stream.Stream;
 record SlowLookup(Duration length) {
   static final String ADVICE = "check the name server, and run the test again";
 
+  private static final String PHASE = StatsData.BEFORE_PHASE + Phase.DNS.label();
+
   /** Allows for the start of the first request, and for times that are rounded to seconds. */
   private static final Duration SLACK = Duration.ofSeconds(3);
 
   static Optional<SlowLookup> of(RunReport report) {
     Duration longest = report.measured().includingFailures().max().orElse(Duration.ZERO);
     return Stream.of(report.measured(), report.warmUp())
-        .flatMap(run -> run.requests().stream().map(request -> run.step(phaseOf(request))))
+        .flatMap(StatsData::nodes)
+        .filter(each -> each.kind() == Stats.Kind.PHASE && each.name().endsWith(PHASE))
         .flatMap(phase -> phase.includingFailures().max().stream())
         .max(Duration::compareTo)
         .filter(it -> it.compareTo(WaitTimes.SLOW_LOOKUP) > 0)
@@ -45,10 +49,6 @@ record SlowLookup(Duration length) {
                 new Failures(breach.report())
                     .behind(breach.worst().faults())
                     .allMatch(it::explains));
-  }
-
-  private static String phaseOf(Stats request) {
-    return request.name() + " > " + Phase.DNS.label();
   }
 
   boolean explains(ErrorGroup error) {
