@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.AfterEach;
@@ -304,6 +305,29 @@ class LivePageInBrowserTest {
     tell(answeredIn(23, second -> second < 10).graceLeft(Optional.of(Duration.ZERO)));
     assertThat(browser.text("#waiting"))
         .contains("the last requests of 4 iterations", "has run for 00:09", "Press Abort");
+  }
+
+  @Test
+  void doesNotLayOutThePageForEachChangedCell() {
+    tell(withManyNames(5));
+    browser.driver().executeCdpCommand("Performance.enable", Map.of());
+    long before = layouts();
+
+    tell(withManyNames(6));
+
+    assertThat(layouts() - before).isLessThan(100);
+  }
+
+  private static ProgressDataBuilder withManyNames(int second) {
+    RunReport run = MadeUpRun.of(second, List.of("browse"), 200, 5, second);
+    return ProgressData.toBuilder(progress(second)).measured(run.measured());
+  }
+
+  private long layouts() {
+    Object metrics =
+        browser.driver().executeCdpCommand("Performance.getMetrics", Map.of()).get("metrics");
+    String count = "return arguments[0].find((one) => one.name === 'LayoutCount').value";
+    return (Long) browser.run(count, Objects.requireNonNull(metrics));
   }
 
   @Test

@@ -27,6 +27,7 @@ function arrangeLanes(page, box) {
   }
   const kept = (key, make) => box.known.get(key) || box.known.set(key, make()).get(key);
   const figure = (id) => kept(id, () => laneFigure(page, id));
+  const used = nodeInUse();
   const groups = new Map();
   for (const lane of all.slice(open)) {
     const name = `${lane.source}: more ${lane.isDelay ? 'waits and work' : 'metrics'}`;
@@ -35,12 +36,12 @@ function arrangeLanes(page, box) {
   const folded = [...groups].map(([name, figures]) => {
     const group = kept(name, () => laneGroup(page));
     group.firstChild.textContent = `${name} (${figures.length})`;
-    setChildren(group, [group.firstChild, ...figures]);
+    setChildren(group, [group.firstChild, ...figures], used);
     return group;
   });
   const rest = kept('rest', () => element('p', '', { class: 'quiet' }));
   rest.textContent = omitted ? `${count(omitted)} more in result.json.` : '';
-  setChildren(box, [figure('lane-latency'), ...all.slice(0, open).map((lane) => figure(lane.id)), ...folded, rest]);
+  setChildren(box, [figure('lane-latency'), ...all.slice(0, open).map((lane) => figure(lane.id)), ...folded, rest], used);
 }
 
 function laneGroup(page) {

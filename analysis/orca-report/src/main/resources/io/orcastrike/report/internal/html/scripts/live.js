@@ -53,12 +53,12 @@ async function read(reader, take) {
 function renew(html) {
   const { body } = new DOMParser().parseFromString(html, 'text/html');
   startTables(body);
-  patchChildren(document.querySelector('main'), body);
+  patchChildren(document.querySelector('main'), body, nodeInUse());
 }
 
-function patchChildren(parent, fresh) {
+function patchChildren(parent, fresh, used) {
   const old = Map.groupBy(parent.childNodes, identity);
-  setChildren(parent, [...fresh.childNodes].map((one) => patch(old.get(identity(one))?.shift(), one)));
+  setChildren(parent, [...fresh.childNodes].map((one) => patch(old.get(identity(one))?.shift(), one, used)), used);
 }
 
 /** Nodes with the same identity are told apart by their order. */
@@ -66,7 +66,7 @@ function identity(node) {
   return [node.nodeName, node.id || node.dataset?.row || node.querySelector?.('[id]')?.id].join();
 }
 
-function patch(old, fresh) {
+function patch(old, fresh, used) {
   if (!old) return fresh;
   if (old.id === 'charts' || old.isEqualNode(fresh)) return old;
   if (old instanceof Text) return fresh;
@@ -74,7 +74,7 @@ function patch(old, fresh) {
     if (!fresh.hasAttribute(name) && name !== 'open' && name !== 'tabindex') old.removeAttribute(name);
   }
   for (const { name, value } of fresh.attributes) old.setAttribute(name, value);
-  patchChildren(old, fresh);
+  patchChildren(old, fresh, used);
   return old;
 }
 

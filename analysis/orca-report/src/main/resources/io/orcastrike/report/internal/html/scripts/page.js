@@ -110,9 +110,13 @@ function element(tag, text, attributes = {}) {
   return made;
 }
 
-/** Arranges children around the one with the selected text or the focus, which a move would take from it. */
-function setChildren(parent, children) {
-  const used = getSelection().isCollapsed ? document.activeElement : getSelection().anchorNode;
+/** Returns the node with the selected text or the focus. Asking makes the browser lay out the whole page. */
+function nodeInUse() {
+  return getSelection().isCollapsed ? document.activeElement : getSelection().anchorNode;
+}
+
+/** Arranges children around the one that holds the node in use, which a move would deselect. */
+function setChildren(parent, children, used) {
   const kept = new Set(children);
   [...parent.childNodes].filter((one) => !kept.has(one)).forEach((one) => one.remove());
   let next = parent.firstChild;

@@ -33,8 +33,8 @@ function sort(table) {
   heads[column].setAttribute('aria-sort', order);
   const isNumber = heads[column].align === 'right';
   const sign = order === 'ascending' ? 1 : -1;
-  const rows = [...table.tBodies[0].rows];
-  setChildren(table.tBodies[0], rows.sort((a, b) => compare(a.cells[column], b.cells[column], isNumber, sign)));
+  const rows = [...table.tBodies[0].rows].sort((a, b) => compare(a.cells[column], b.cells[column], isNumber, sign));
+  setChildren(table.tBodies[0], rows, nodeInUse());
 }
 
 /** What has no figure stands last either way. */
