@@ -152,6 +152,8 @@ class ChartsInBrowserTest {
     browser.type("from", 70);
     assertThat(browser.text("#range")).isEqualTo("00:55 to 01:00");
     assertThat(browser.isShown("#to:invalid")).isTrue();
+    assertThat(browser.run("return getComputedStyle(window.zoom, '::after').content"))
+        .isEqualTo("\"This is no part of the run.\"");
   }
 
   private void assertPeriod(String label, String fields) {
