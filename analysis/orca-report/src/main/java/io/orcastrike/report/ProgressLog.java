@@ -157,7 +157,7 @@ public final class ProgressLog implements ResultSink {
         .filter(left -> now.inFlight() > 0 && left.isPositive() && left.compareTo(NEAR) <= 0)
         .map(
             left ->
-                "iterations that do not finish within %s s will be interrupted"
+                "iterations have %s s left to finish, though a request that is under way may get more"
                     .formatted(Math.max(1, left.toSeconds())));
   }
 

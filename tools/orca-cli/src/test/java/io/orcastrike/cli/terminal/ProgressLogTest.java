@@ -122,7 +122,9 @@ class ProgressLogTest {
   void mentionsTheDeadlineOnlyWhenItIsNear() {
     assertThat(finishingWithin(29)).doesNotContain("interrupt");
     assertThat(finishingWithin(20))
-        .endsWith(" note=\"iterations that do not finish within 20 s will be interrupted\"");
+        .endsWith(
+            " note=\"iterations have 20 s left to finish, though a request that is under way may"
+                + " get more\"");
     assertThat(finishingWithin(0))
         .contains(" waiting_for=last_requests ")
         .doesNotContain("interrupt");
