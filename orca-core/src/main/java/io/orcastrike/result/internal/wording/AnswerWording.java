@@ -11,6 +11,7 @@ import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.ReportedFault.Part;
 import java.util.ArrayList;
@@ -113,7 +114,7 @@ public final class AnswerWording {
               : new Headline(new FailureHeadline(report, breaches, symptoms.failures()).text());
       case SMOKE_OK -> worked();
       case SMOKE_BROKEN ->
-          because(plan + " did not work", breaches.worst().map(Breach::clause).orElse("it failed"));
+          because(plan + " did not work", breaches.worst().map(Breach::clause).orElse(whyBroken()));
       case INVALID -> new Headline(none + ": " + trust.shortfall());
       case INCONCLUSIVE -> new Headline(none + ": data is missing that could change the verdict");
       case NO_QUORUM -> because(none, "too few drones joined");
@@ -130,6 +131,14 @@ public final class AnswerWording {
     return report.faults(Fault.WorkloadAbandoned.class).isEmpty()
         ? "nothing was measured"
         : "users left before the load was complete";
+  }
+
+  /** Says how a smoke run broke, if neither a threshold nor a short reason does. */
+  private String whyBroken() {
+    if (report.validity() == Validity.NO_LOAD) {
+      return trust.shortfall();
+    }
+    return report.hasAllData() ? "it failed" : "data is missing";
   }
 
   private Headline because(String lead, String general) {
