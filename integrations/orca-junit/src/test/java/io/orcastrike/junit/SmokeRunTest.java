@@ -16,6 +16,7 @@ import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.fixtures.OutputOnFailure;
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.ResultFiles;
@@ -189,7 +190,10 @@ class SmokeRunTest {
   }
 
   private static Orca.Builder smoke(Plan plan) {
-    return Orca.test(() -> parameters -> plan).maxLag(ofHours(1)).smoke(0);
+    return Orca.test(() -> parameters -> plan)
+        .clock(new FreezeProofClock())
+        .maxLag(ofHours(1))
+        .smoke(0);
   }
 
   private static RunOutcome outcome(Orca.Builder builder) throws Exception {

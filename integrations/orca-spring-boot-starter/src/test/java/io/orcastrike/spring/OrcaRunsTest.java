@@ -12,6 +12,7 @@ import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.folder.PrivateFolder;
 import io.orcastrike.core.internal.loader.TestFiles;
 import io.orcastrike.core.internal.protocol.JournalFile;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
@@ -236,7 +237,10 @@ class OrcaRunsTest {
         .withPropertyValues("orca.shutdown-timeout=1s")
         .run(
             context -> {
-              Run run = context.getBean(OrcaRuns.class).start(builder(stuck));
+              Run run =
+                  context
+                      .getBean(OrcaRuns.class)
+                      .start(builder(stuck).clock(new FreezeProofClock()));
               loading.await();
 
               context.close();
