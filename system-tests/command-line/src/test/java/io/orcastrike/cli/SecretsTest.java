@@ -365,7 +365,13 @@ class SecretsTest {
   @DisabledOnOs(OS.WINDOWS)
   void kubernetesObjectsRevealNothing() throws Exception {
     Path kubectl = Files.createDirectory(folder.resolve("bin")).resolve("kubectl");
-    Files.writeString(kubectl, "#!/bin/sh\n[ $1 != get ] && cat >>objects && echo {}\n");
+    Files.writeString(
+        kubectl,
+        """
+        #!/bin/sh
+        if [ $1 = get ]; then echo 'Error from server (Forbidden)' >&2; exit 1; fi
+        cat >>objects && echo {}
+        """);
     assertThat(kubectl.toFile().setExecutable(true)).isTrue();
     environment.put("PATH", kubectl.getParent() + File.pathSeparator + System.getenv("PATH"));
     environment.put("ORCA_METRICS", "http://shop/metrics");

@@ -82,7 +82,14 @@ class ClassesBesideTest {
         "//FILES rows.csv\n" + test("package acme.load;", "Shop", "acme.util.Names.first()"));
     write("src/acme/load/rows.csv", "name");
     write("src/acme/util/Names.java", "package acme.util; " + names("ann"));
-    Path kubectl = write("bin/kubectl", "#!/bin/sh\n[ $1 != get ] && cat >>objects && echo {}\n");
+    Path kubectl =
+        write(
+            "bin/kubectl",
+            """
+            #!/bin/sh
+            if [ $1 = get ]; then echo 'Error from server (Forbidden)' >&2; exit 1; fi
+            cat >>objects && echo {}
+            """);
     assertThat(kubectl.toFile().setExecutable(true)).isTrue();
     String path = kubectl.getParent() + File.pathSeparator + System.getenv("PATH");
     List<String> command = List.of("kubernetes", "run", "src/acme/load/Shop.java");
