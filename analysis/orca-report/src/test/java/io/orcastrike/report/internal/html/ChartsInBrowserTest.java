@@ -153,7 +153,7 @@ class ChartsInBrowserTest {
     assertThat(browser.text("#range")).isEqualTo("00:55 to 01:00");
     assertThat(browser.isShown("#to:invalid")).isTrue();
     assertThat(browser.run("return getComputedStyle(window.zoom, '::after').content"))
-        .isEqualTo("\"This is no part of the run.\"");
+        .isEqualTo("\"Choose an end after the start, within the run.\"");
   }
 
   private void assertPeriod(String label, String fields) {

@@ -6,7 +6,7 @@ function startZoom(page) {
   document.getElementById('whole').addEventListener('click', () => page.zoom(null));
   const typed = () => {
     // An empty range stays as it was typed, since the other field may be next.
-    to.setCustomValidity('This is no part of the run.');
+    to.setCustomValidity('Choose an end after the start, within the run.');
     page.zoom({ from: Math.round(from.value), to: Math.round(to.value || Infinity) });
   };
   from.addEventListener('change', typed);
