@@ -115,19 +115,19 @@ class ProgressLogTest {
         .singleElement()
         .asString()
         .startsWith("t=306s state=finishing running=412 last=10s requests=")
-        .doesNotContain("interrupt");
+        .doesNotContain("left to finish");
   }
 
   @Test
   void mentionsTheDeadlineOnlyWhenItIsNear() {
-    assertThat(finishingWithin(29)).doesNotContain("interrupt");
+    assertThat(finishingWithin(29)).doesNotContain("left to finish");
     assertThat(finishingWithin(20))
         .endsWith(
             " note=\"iterations have 20 s left to finish, though a request that is under way may"
                 + " get more\"");
     assertThat(finishingWithin(0))
         .contains(" waiting_for=last_requests ")
-        .doesNotContain("interrupt");
+        .doesNotContain("left to finish");
   }
 
   private static String finishingWithin(int seconds) {
