@@ -9,6 +9,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -45,6 +46,7 @@ final class Shortfalls {
   private final List<String> reasons = new ArrayList<>();
   private final Set<String> lessLoaded = new HashSet<>();
   private final Set<String> withRarerSteps = new HashSet<>();
+  private final Map<String, Double> largestBursts = new HashMap<>();
   private final Set<Selector> unreached = new LinkedHashSet<>();
   private final double significance;
 
@@ -178,7 +180,11 @@ final class Shortfalls {
         new EventShare(earlier, was.measured(per).count()),
         new EventShare(now, began),
         isCutOff ? REQUESTS : ITERATIONS,
-        was.steps(scenario).stream().mapToDouble(this::burst).max().orElse(1));
+        largestBursts.computeIfAbsent(scenario, this::largestBurst));
+  }
+
+  private double largestBurst(String scenario) {
+    return was.steps(scenario).stream().mapToDouble(this::burst).max().orElse(1);
   }
 
   /**

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Finds the seconds in which a service had not recovered: those with slow or failed requests, in a
@@ -106,11 +107,12 @@ final class TroubleFinder {
       }
     }
     for (Stats scenario : second.measured().children()) {
-      List<Metric> allowed =
+      List<Predicate<String>> allowed =
           limits.stream()
               .filter(it -> it.metric().kind() == Kind.ERROR_RATE && ErrorLimits.isTolerant(it))
               .map(Threshold::metric)
               .filter(metric -> Inspection.selector(metric).covers(scenario.name()))
+              .map(metric -> Selection.names(metric, scenario))
               .toList();
       Optional<String> name = Optional.of(scenario.name());
       if (allowed.isEmpty()) {
@@ -118,7 +120,7 @@ final class TroubleFinder {
         all.add(watch(limit, new Selector(name, Optional.empty())));
       }
       for (Stats each : scenario.requests()) {
-        if (allowed.stream().noneMatch(it -> Selection.names(it, scenario).test(each.name()))) {
+        if (allowed.stream().noneMatch(names -> names.test(each.name()))) {
           Threshold limit = Metric.errorRate().atMost(DefaultThresholds.MAX_ERRORS_OF_NAME);
           all.add(watch(limit, request(name, each.name())));
         }
