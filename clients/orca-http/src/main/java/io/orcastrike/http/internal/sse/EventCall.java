@@ -207,7 +207,8 @@ final class EventCall implements Receiver {
             && call.request().timeouts().call() == null
         ? new HttpTimeoutException(
             timeout.getMessage()
-                + "; to wait longer, put timeout(...) before events(...); it limits the whole stream")
+                + "; to wait longer, put timeout(...) before events(...); it limits the whole"
+                + " stream")
         : failure;
   }
 
