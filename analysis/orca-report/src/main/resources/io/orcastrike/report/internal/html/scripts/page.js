@@ -110,7 +110,7 @@ function element(tag, text, attributes = {}) {
   return made;
 }
 
-/** Returns the node with the selected text or the focus. Asking makes the browser lay out the whole page. */
+/** Returns the node with the selected text or the focus. Asking forces a layout of the whole page. */
 function nodeInUse() {
   return getSelection().isCollapsed ? document.activeElement : getSelection().anchorNode;
 }
