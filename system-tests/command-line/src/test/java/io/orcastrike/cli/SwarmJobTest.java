@@ -38,10 +38,10 @@ class SwarmJobTest {
     String setUp =
         "public java.util.Map<String, String> setUp(Parameters p) throws Exception {"
             + " Thread.sleep(25_000); return java.util.Map.of(); }";
-    Files.writeString(
-        folder.resolve("Calls.java"),
-        SwarmTarget.TEST.replace("public Plan", setUp + " public Plan"));
     try (SwarmProcesses swarm = new SwarmProcesses(folder, PATIENT)) {
+      Files.writeString( // replaces the file that the swarm has written
+          folder.resolve("Calls.java"),
+          SwarmTarget.TEST.replace("public Plan", setUp + " public Plan"));
       swarm.add("d1", Map.of(), "--accept-inline", "--run-within", "20s");
       swarm.leads("Calls.java");
       swarm.drones();
