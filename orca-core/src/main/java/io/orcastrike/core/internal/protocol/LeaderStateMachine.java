@@ -85,6 +85,7 @@ public final class LeaderStateMachine {
           formation.dissolveTeam(now);
           state = State.ANNOUNCING;
           callRoll(now);
+          advance(now); // the next message of a drone may be a whole heartbeat away
         } else {
           formation.repeatStart(now);
         }
@@ -319,7 +320,7 @@ public final class LeaderStateMachine {
 
   // Transitions
 
-  /** Makes the transition that news of a drone may allow. */
+  /** Makes the transition that the state of the drones allows. */
   private void advance(ClockReading now) {
     switch (state) {
       case RESERVING -> failIfQuorumUnreachable(now);

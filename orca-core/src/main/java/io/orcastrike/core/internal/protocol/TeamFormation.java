@@ -232,9 +232,16 @@ final class TeamFormation {
     return !isTooLateToConfirm(now) && team.unconfirmed(t0).isEmpty();
   }
 
-  /** Dissolves the team. Those that did not confirm are left out until they are heard again. */
+  /**
+   * Dissolves the team. If the other drones make a quorum, those that did not confirm are left out
+   * until they are heard again.
+   */
   void dissolveTeam(ClockReading now) {
-    team.unconfirmed(t0).forEach(drone -> registry.exclude(drone, now));
+    List<RegisteredDrone> late = team.unconfirmed(t0);
+    long others = registry.ready(now).stream().filter(drone -> !late.contains(drone)).count();
+    if (others >= settings.invitation().min()) {
+      late.forEach(drone -> registry.exclude(drone, now));
+    }
     team = Team.NONE;
     quorumWait.countMissedStart();
     // A slow machine would miss the same short lead every time.

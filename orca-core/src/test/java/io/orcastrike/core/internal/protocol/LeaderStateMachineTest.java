@@ -182,10 +182,7 @@ class LeaderStateMachineTest extends LeaderFixture {
     receive("a", new Message.Confirm(t0));
     receive("c", new Message.Confirm(t0));
     times.advance(2_000);
-    tick();
-    List<Effect> effects = new ArrayList<>(join("c"));
-    effects.addAll(receive("a", new Message.Confirm(t0)));
-    Message.TeamFormed anew = logged(effects, Message.TeamFormed.class).getFirst();
+    Message.TeamFormed anew = logged(tick(), Message.TeamFormed.class).getFirst();
     assertThat(anew.team()).extracting(TeamMember::process).containsExactly("a", "c");
     assertThat(anew.t0()).isGreaterThan(t0);
   }
@@ -254,18 +251,47 @@ class LeaderStateMachineTest extends LeaderFixture {
 
   @Test
   void startsWhenMachineIsSlowerThanInitialLeadTime() {
-    LeaderSettings local =
-        LeaderSettingsBuilder.builder(settings(LEADER, 1, 1, 1))
-            .timing(ProtocolTiming.IN_PROCESS)
-            .build();
-    leader = setUp(local);
-    for (int i = 0; i < 5 && leader.state() == LeaderStateMachine.State.ANNOUNCING; i++) {
-      long t0 = started("a");
+    leader = leaderInProcess();
+    long t0 = started("a");
+    for (int lead : List.of(100, 200, 400)) {
       times.advance(300);
       receive("a", new Message.Confirm(t0));
-      tick();
+      t0 = logged(tick(), Message.TeamFormed.class).getFirst().t0();
+      assertThat(t0).isEqualTo(times.in(lead));
     }
+    times.advance(300);
+    receive("a", new Message.Confirm(t0));
     assertThat(leader.state()).isEqualTo(LeaderStateMachine.State.RUNNING);
+  }
+
+  @Test
+  void repeatsStartAtOnceWhenDroneGotItTooLate() {
+    leader = leaderInProcess();
+    started("a");
+    times.advance(60);
+    join("a"); // its answer to a start that has passed
+    times.advance(1);
+    assertThat(sent(tick(), Message.Start.class))
+        .containsExactly(new Message.Start(0, 1, times.in(100)));
+  }
+
+  @Test
+  void leavesOutLateDroneThatTheQuorumDoesNotNeed() {
+    long t0 = started("a", "b");
+    join("c");
+    receive("b", new Message.Confirm(t0));
+    times.advance(2_500);
+    join("a"); // it is alive, but gets no start
+    assertThat(logged(tick(), Message.TeamFormed.class).getFirst().team())
+        .extracting(TeamMember::process)
+        .containsExactly("b", "c");
+  }
+
+  private LeaderStateMachine leaderInProcess() {
+    return setUp(
+        LeaderSettingsBuilder.builder(settings(LEADER, 1, 1, 1))
+            .timing(ProtocolTiming.IN_PROCESS)
+            .build());
   }
 
   @Test
