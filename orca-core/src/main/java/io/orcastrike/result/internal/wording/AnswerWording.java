@@ -114,7 +114,9 @@ public final class AnswerWording {
               : new Headline(new FailureHeadline(report, breaches, symptoms.failures()).text());
       case SMOKE_OK -> worked();
       case SMOKE_BROKEN ->
-          because(plan + " did not work", breaches.worst().map(Breach::clause).orElse(whyBroken()));
+          because(
+              plan + " did not work",
+              breaches.worst().map(Breach::clause).orElseGet(this::whyBroken));
       case INVALID -> new Headline(none + ": " + trust.shortfall());
       case INCONCLUSIVE -> new Headline(none + ": data is missing that could change the verdict");
       case NO_QUORUM -> because(none, "too few drones joined");
