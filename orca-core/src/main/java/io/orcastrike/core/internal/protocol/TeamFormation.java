@@ -233,19 +233,18 @@ final class TeamFormation {
   }
 
   /**
-   * Dissolves the team. If the other drones make a quorum, those that did not confirm are left out
-   * until they are heard again.
+   * Dissolves the team. The next one gets a longer lead, since a slow machine would miss the same
+   * short lead every time. Once the lead has reached its limit, the drones that did not confirm are
+   * left out until they are heard again, so that others can take their places.
    */
   void dissolveTeam(ClockReading now) {
-    List<RegisteredDrone> late = team.unconfirmed(t0);
-    long others = registry.ready(now).stream().filter(drone -> !late.contains(drone)).count();
-    if (others >= settings.invitation().min()) {
-      late.forEach(drone -> registry.exclude(drone, now));
+    if (startLead < MAX_GROWN_LEAD) {
+      startLead = Math.min(2 * startLead, MAX_GROWN_LEAD);
+    } else {
+      team.unconfirmed(t0).forEach(drone -> registry.exclude(drone, now));
     }
     team = Team.NONE;
     quorumWait.countMissedStart();
-    // A slow machine would miss the same short lead every time.
-    startLead = Math.max(startLead, Math.min(2 * startLead, MAX_GROWN_LEAD));
   }
 
   /** Returns the team as it stands, ready to be run or released. */

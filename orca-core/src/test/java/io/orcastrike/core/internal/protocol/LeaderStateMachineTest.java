@@ -287,6 +287,17 @@ class LeaderStateMachineTest extends LeaderFixture {
         .containsExactly("b", "c");
   }
 
+  @Test
+  void callsForAnotherDroneWhenTheQuorumHasALateOne() {
+    leader = leader(2, 3, 2);
+    long t0 = started("a", "b");
+    receive("b", new Message.Confirm(t0));
+    times.advance(2_500);
+    join("a"); // it is alive, but gets no start
+    assertThat(sent(tick(), Message.RollCall.class)).isNotEmpty();
+    assertThat(sent(idle("c"), Message.Invitation.class)).hasSize(1);
+  }
+
   private LeaderStateMachine leaderInProcess() {
     return setUp(
         LeaderSettingsBuilder.builder(settings(LEADER, 1, 1, 1))
