@@ -73,6 +73,17 @@ class KubernetesSidecarTest {
     assertRun(RUNNING, fault, "cannot reach the cluster", 99);
   }
 
+  /** The user can then log in again, while the run waits. */
+  @Test
+  void namesTheReasonOfEachOutage() throws Exception {
+    String fault =
+        """
+        if [ $2 = pods ] && mkdir refused; then echo 'connection refused' >&2; exit 1; fi
+        if [ $2 = pod ] && mkdir expired; then echo '(Unauthorized)' >&2; exit 1; fi
+        """;
+    assertRun(RUNNING, fault, "5 min: kubectl get failed: (Unauthorized)", 99);
+  }
+
   @Test
   void endsIfTheLeadersPodIsDeleted() throws Exception {
     String fault = "if [ $2 = pod ]; then echo 'Error from server (NotFound)' >&2; exit 1; fi";

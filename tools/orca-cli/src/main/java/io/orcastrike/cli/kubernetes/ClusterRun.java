@@ -44,6 +44,10 @@ public final class ClusterRun implements AutoCloseable {
   /** As long as the leader waits for its results to be fetched. */
   private static final Duration MAX_OUTAGE = Duration.ofMinutes(5);
 
+  private static final String RETRYING =
+      "warning: cannot reach the cluster; retrying for up to %s min"
+          .formatted(MAX_OUTAGE.toMinutes());
+
   /** Exists from the end of the run until the leader may exit. */
   private static final String UNFETCHED = "/runs/out/.unfetched";
 
@@ -189,15 +193,17 @@ public final class ClusterRun implements AutoCloseable {
     long start = System.nanoTime();
     while (true) {
       try {
-        return kubectl.ask("", arguments);
+        JsonNode answer = kubectl.ask("", arguments);
+        printed.remove(RETRYING); // the next outage may have another reason
+        return answer;
       } catch (CliException e) {
-        if (String.valueOf(e.getMessage()).contains(hopeless)
-            || System.nanoTime() - start > MAX_OUTAGE.toNanos()) {
+        String reason = String.valueOf(e.getMessage());
+        if (reason.contains(hopeless) || System.nanoTime() - start > MAX_OUTAGE.toNanos()) {
           throw e;
         }
-        printOnce(
-            "warning: cannot reach the cluster; retrying for up to %s min"
-                .formatted(MAX_OUTAGE.toMinutes()));
+        if (printed.add(RETRYING)) { // not by its reason, which may include the time
+          console.screen().line(RETRYING + ": " + reason.lines().findFirst().orElse(""));
+        }
         Thread.sleep(BETWEEN_LOOKS);
       }
     }
