@@ -1,7 +1,7 @@
 @echo off
 rem Starts Orca on Windows. In a checkout, it first builds Orca if there is no build yet; after a
 rem change of the sources, delete distribution\target.
-rem   ORCA_JAVA_HOME  the JDK to use; else JAVA_HOME, if 21 or newer; else the one on the PATH
+rem   ORCA_JAVA_HOME  the JDK to use; else JAVA_HOME, if 25 or newer; else the one on the PATH
 rem   ORCA_JAVA_OPTS  more options for the JVM
 setlocal
 for %%d in ("%~dp0.") do set "_root=%%~fd"
@@ -12,7 +12,7 @@ call :try_jdk "%ORCA_JAVA_HOME%"
 call :try_jdk "%JAVA_HOME%"
 for %%d in ("%PATH:;=" "%") do call :try_jdk "%%~d\.."
 if defined _jdk goto find_jars
-echo orca: JDK 21 or newer is required. Install one, or set ORCA_JAVA_HOME to its directory.>&2
+echo orca: JDK 25 or newer is required. Install one, or set ORCA_JAVA_HOME to its directory.>&2
 exit /b 3
 
 :find_jars
@@ -40,7 +40,7 @@ set "_flags=-XX:MetaspaceSize=128m -XX:-OmitStackTraceInFastThrow -Dsun.misc.uns
 "%_jdk%\bin\java.exe" %_flags% %ORCA_JAVA_OPTS% -jar "%_jar%" %*
 exit /b %errorlevel%
 
-rem Sets _jdk to the given directory if that has Java 21 or newer, unless one has been found.
+rem Sets _jdk to the given directory if that has Java 25 or newer, unless one has been found.
 :try_jdk
 if defined _jdk exit /b
 if not exist "%~1\release" exit /b
@@ -48,5 +48,5 @@ if not exist "%~1\bin\javac.exe" exit /b
 set "_version=0"
 for /f "usebackq tokens=1,2 delims==.-" %%a in ("%~1\release") do if "%%a"=="JAVA_VERSION" set _version=%%b
 set _version=%_version:"=%
-if %_version% geq 21 set "_jdk=%~f1"
+if %_version% geq 25 set "_jdk=%~f1"
 exit /b

@@ -82,7 +82,7 @@
     <tests.unsafe></tests.unsafe>
     <!-- The JaCoCo agent, set by -Pcoverage. -->
     <tests.agent></tests.agent>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <!--
       The baseline for the API compatibility check when publishing. After the first release, set it
       here and remove japicmp.skip.
@@ -116,7 +116,7 @@
     <crawler-commons.version>1.6</crawler-commons.version>
     <embedded-redis.version>1.4.4</embedded-redis.version>
     <errorprone.version>2.54.0</errorprone.version>
-    <fastcsv.version>4.4.0</fastcsv.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
     <!-- Spotless 3.12.0 fails with 1.37.0. -->
     <google-java-format.version>1.35.0</google-java-format.version>
     <grpc.version>1.86.0</grpc.version>
@@ -125,12 +125,12 @@
     <!-- The Elasticsearch client's dependencies conflict on this. -->
     <jakarta-json.version>2.1.3</jakarta-json.version>
     <jackson.version>2.23.1</jackson.version>
-    <jline.version>4.7.0</jline.version>
+    <jline.version>4.7.1</jline.version>
     <jmh.version>1.37</jmh.version>
     <jetty.version>12.1.16</jetty.version>
     <jsoup.version>1.24.1</jsoup.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <record-builder.version>52</record-builder.version>
+    <record-builder.version>53</record-builder.version>
     <!-- Not 6: an extension that is built with 5 runs on both. -->
     <junit.version>5.14.5</junit.version>
     <junit6.version>6.1.3</junit6.version>
@@ -147,7 +147,7 @@
     <opentelemetry.version>1.69.1</opentelemetry.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <picocli.version>4.7.7</picocli.version>
-    <plexus-utils.version>3.7.0</plexus-utils.version>
+    <plexus-utils.version>3.8.0</plexus-utils.version>
     <postgresql.version>42.7.15</postgresql.version>
     <!-- Newer than Lettuce's version, so that Orca's relocated copy has the latest fixes. -->
     <reactor.version>3.9.1</reactor.version>
@@ -580,7 +580,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.9.1</version>
         </plugin>
         <plugin>
           <artifactId>maven-clean-plugin</artifactId>
@@ -588,7 +588,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
@@ -617,7 +617,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
-          <version>1.8.0</version>
+          <version>1.10.2</version>
           <configuration>
             <flattenMode>ossrh</flattenMode>
             <updatePomFile>true</updatePomFile>
@@ -629,6 +629,30 @@
     </pluginManagement>
 
     <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>tools</id>
+            <inherited>false</inherited>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>[25,)</version>
+                  <message>Orca needs a JDK 25 or newer: set JAVA_HOME.</message>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>Orca needs Maven 3.10 or newer: type ./mvnw instead of mvn.</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
@@ -670,7 +694,7 @@
 
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <includes>
             <include>${tests.included}</include>
@@ -683,7 +707,7 @@
           <!-- Native access is for JNA, which Testcontainers uses to find Docker. -->
           <argLine>@{tests.agent} ${tests.place} ${tests.jvm} ${tests.unsafe} -Dtests.cases=${tests.cases} -Xmx1g --enable-native-access=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
-            <!-- JDK 21's HttpServer sends head and body separately, and then waits 40 ms for a delayed ACK. -->
+            <!-- The JDK's HttpServer sends head and body separately, and then waits 40 ms for a delayed ACK. -->
             <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
             <!-- Most modules are tested without a logging backend, on purpose. -->
             <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
@@ -715,7 +739,7 @@
       <!-- In every build, since orca new copies the sources into a project, for the IDE. -->
       <plugin>
         <artifactId>maven-source-plugin</artifactId>
-        <version>3.4.0</version>
+        <version>3.5.0</version>
         <executions>
           <execution>
             <id>sources</id>
@@ -729,44 +753,6 @@
   </build>
 
   <profiles>
-    <!-- If mvn runs on an old JDK, compile and test with the newest one found. -->
-    <profile>
-      <id>old-jdk</id>
-      <activation>
-        <jdk>(,21)</jdk>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <version>3.3.0</version>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>select-jdk-toolchain</goal>
-                </goals>
-                <configuration>
-                  <version>[21,)</version>
-                  <comparator>version,current,env,lts,vendor</comparator>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <!-- Each compilation is then a short-lived JVM. -->
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
-                <arg>-J-Xms256m</arg>
-              </compilerArgs>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-
     <!-- Internal modules: mvn -Dpublish skips them. -->
     <profile>
       <id>unpublished</id>
@@ -799,13 +785,6 @@
                 </goals>
                 <configuration>
                   <rules>
-                    <requireMavenVersion>
-                      <version>[3.8,)</version>
-                    </requireMavenVersion>
-                    <requireJavaVersion>
-                      <version>[21,)</version>
-                      <message>-Pchecks requires Maven to run on JDK 21 or newer: set JAVA_HOME.</message>
-                    </requireJavaVersion>
                     <banDuplicatePomDependencyVersions/>
                     <dependencyConvergence/>
                     <requireUpperBoundDeps/>
@@ -923,7 +902,7 @@
 
     <!--
       mvn deploy -Dpublish -Dmaven.test.skip: modules with sources, javadoc, SBOM and a POM that needs no
-      parent. Separate from the normal build, where mvn's JDK may be too old for Java 21 modules.
+      parent.
     -->
     <profile>
       <id>publish</id>
@@ -944,25 +923,6 @@
       <build>
         <directory>${project.basedir}/target/publish</directory>
         <plugins>
-          <plugin>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>publish</id>
-                <goals>
-                  <goal>enforce</goal>
-                </goals>
-                <configuration>
-                  <rules>
-                    <requireJavaVersion>
-                      <version>[21,)</version>
-                      <message>Publishing takes an mvn that runs on a JDK of 21 or newer, to make modules: set JAVA_HOME.</message>
-                    </requireJavaVersion>
-                  </rules>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
@@ -1055,7 +1015,7 @@
           <plugin>
             <groupId>com.github.siom79.japicmp</groupId>
             <artifactId>japicmp-maven-plugin</artifactId>
-            <version>0.27.0</version>
+            <version>1.1.0</version>
             <configuration>
               <oldVersion>
                 <dependency>

@@ -53,15 +53,3 @@ updates:
         update-types: ["version-update:semver-major"]
       - dependency-name: "org.scala-lang:*"
         update-types: ["version-update:semver-major"]
-
-      # These do not run on Maven 3.8.
-      - dependency-name: org.apache.maven.plugins:maven-surefire-plugin
-        versions: ["[3.7,)"]
-      - dependency-name: org.codehaus.mojo:build-helper-maven-plugin
-        versions: ["[3.7,)"]
-      - dependency-name: org.codehaus.mojo:exec-maven-plugin
-        versions: ["[3.7,)"]
-      - dependency-name: org.codehaus.mojo:flatten-maven-plugin
-        versions: ["[1.9,)"]
-      - dependency-name: org.codehaus.mojo:license-maven-plugin
-        versions: ["[2.8,)"]

@@ -11,14 +11,13 @@ permissions:
 
 jobs:
   stage:
-    name: ${{ matrix.stage }} on JDK ${{ matrix.java }}
+    name: ${{ matrix.stage }}
     runs-on: ubuntu-latest
     timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:
         stage: [lint, demo, verify, machine, publish]
-        java: [21, 25] # on 21, demo and machine do all that the stage jdk-21 does
     # .ci/run installs Debian packages as root, and some tests create network namespaces.
     container:
       image: debian:bookworm
@@ -38,7 +37,11 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
+      - uses: actions/setup-node@v5
+        if: matrix.stage == 'machine'
+        with:
+          node-version: 26
       - uses: gradle/actions/setup-gradle@v5
         if: matrix.stage == 'publish'
         with:
@@ -48,11 +51,11 @@ jobs:
       - uses: actions/cache@v4
         with:
           path: ~/.m2/repository
-          key: maven-${{ matrix.stage }}-${{ matrix.java }}-${{ hashFiles('**/pom.xml') }}
+          key: maven-${{ matrix.stage }}-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-${{ matrix.stage }}-
       - run: .ci/run ${{ matrix.stage }}
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
-          name: test-reports-${{ matrix.stage }}-jdk-${{ matrix.java }}
+          name: test-reports-${{ matrix.stage }}
           path: "**/target/surefire-reports/"

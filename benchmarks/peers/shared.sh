@@ -29,7 +29,7 @@ from_conda() {
 from_central() {
   local pom=$1 folder=$2
   if [ -e "$folder/.complete" ]; then return; fi
-  command -v mvn >/dev/null || missing 'mvn is not on the PATH; install Maven 3.8 or newer'
+  command -v mvn >/dev/null || missing 'mvn is not on the PATH; install Maven 3.10 or newer'
   rm -rf "$folder"
   mvn -q -B -ntp -f "$pom" org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies \
     -DoutputDirectory="$folder" </dev/null || missing "what $pom names could not be fetched"

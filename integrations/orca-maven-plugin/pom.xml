@@ -18,13 +18,11 @@
   <description>Runs Orca load tests from a Maven build.</description>
 
   <prerequisites>
-    <maven>3.8</maven>
+    <maven>3.10</maven>
   </prerequisites>
 
   <properties>
     <module.name>io.orcastrike.plugin</module.name>
-    <!-- The goals run in Maven's JVM. Only the forked command line needs Java 21. -->
-    <maven.compiler.release>17</maven.compiler.release>
     <plugin-tools.version>3.16.0</plugin-tools.version>
     <japicmp.skip>true</japicmp.skip>
   </properties>
@@ -37,7 +35,7 @@
     <dependency>
       <groupId>org.apache.maven</groupId>
       <artifactId>maven-core</artifactId>
-      <version>${maven-model.version}</version>
+      <version>3.10.3</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -65,7 +63,7 @@
         <version>${plugin-tools.version}</version>
         <configuration>
           <goalPrefix>orca</goalPrefix>
-          <requiredJavaVersion>17</requiredJavaVersion>
+          <requiredJavaVersion>${maven.compiler.release}</requiredJavaVersion>
           <extractors>
             <extractor>java-annotations</extractor>
           </extractors>

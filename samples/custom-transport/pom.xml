@@ -17,7 +17,7 @@
 
   <properties>
     <module.name>io.orcastrike.sample.jms</module.name>
-    <activemq.version>6.4.0</activemq.version>
+    <activemq.version>6.4.1</activemq.version>
     <jakarta-jms.version>3.1.0</jakarta-jms.version>
   </properties>
 

@@ -17,7 +17,7 @@
 
   <properties>
     <module.name>io.orcastrike.sample.messaging</module.name>
-    <activemq.version>6.4.0</activemq.version>
+    <activemq.version>6.4.1</activemq.version>
     <kafka.version>4.4.0</kafka.version>
   </properties>
 

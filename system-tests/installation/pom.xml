@@ -42,7 +42,7 @@
     <dependency>
       <groupId>io.kubernetes</groupId>
       <artifactId>client-java-api</artifactId>
-      <version>25.0.0</version>
+      <version>27.0.1</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>

@@ -18,7 +18,7 @@
   <description>An application that chooses Jedis as Spring Boot's manual says. It is run by .ci/publish.</description>
 
   <properties>
-    <java.version>21</java.version>
+    <java.version>25</java.version>
   </properties>
 
   <dependencies>

@@ -11,7 +11,7 @@
   <description>An application with Vert.x, its old jackson-core, and no BOM. It is run by .ci/publish.</description>
 
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 

@@ -79,9 +79,8 @@ final class SimulatedDrones {
             t0 = begin.t0();
             loading = true;
           }
-          case Effect.Stop unused -> stopping = true;
-          case Effect.Abort unused -> stopping = true;
-          case Effect.Release unused -> {
+          case Effect.Stop _, Effect.Abort _ -> stopping = true;
+          case Effect.Release _ -> {
             loading = false;
             over |= admitted;
           }

@@ -197,7 +197,7 @@ public final class SwarmSize {
 
   private static void awaitPort(int port) throws Exception {
     for (int i = 0; i < 100; i++) {
-      try (Socket unused = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      try (var _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
         return;
       } catch (java.io.IOException e) {
         TimeUnit.MILLISECONDS.sleep(50);

@@ -215,7 +215,7 @@ public record Artifact(
 
   private void compile(Path work, Path classes) throws IOException {
     List<String> arguments =
-        new ArrayList<>(List.of("-proc:none", "--release", "21", "-d", classes.toString(), "-cp"));
+        new ArrayList<>(List.of("-proc:none", "--release", "25", "-d", classes.toString(), "-cp"));
     arguments.add( // not all jars, which take longer to open than the sources to compile
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
             .filter(entry -> entry.matches(".*(orca-|jackson|slf4j).*"))

@@ -110,8 +110,7 @@ final class ChannelSubscriptions extends RedisPubSubAdapter<String, byte[]> {
         throw new IOException(
             "cannot subscribe to %s: %s".formatted(channel, reason), disconnectCause);
       }
-      Set<Mailbox> readers =
-          mailboxes.computeIfAbsent(channel, unused -> ConcurrentHashMap.newKeySet());
+      Set<Mailbox> readers = mailboxes.computeIfAbsent(channel, _ -> ConcurrentHashMap.newKeySet());
       if (readers.add(mailbox) && readers.size() == 1 && now != null) {
         subscribe(now, channel, mailbox);
       }

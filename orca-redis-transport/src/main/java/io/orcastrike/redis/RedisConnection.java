@@ -89,7 +89,7 @@ final class RedisConnection implements AutoCloseable {
 
   void unsubscribe(String channel) {
     // No need to wait: late messages have no reader.
-    var unused = receiving.async().unsubscribe(channel);
+    var _ = receiving.async().unsubscribe(channel);
     LettuceClient.releaseThread();
   }
 
@@ -143,6 +143,6 @@ final class RedisConnection implements AutoCloseable {
   }
 
   static void closeAsync(StatefulConnection<?, ?> connection) {
-    var unused = connection.closeAsync();
+    var _ = connection.closeAsync();
   }
 }

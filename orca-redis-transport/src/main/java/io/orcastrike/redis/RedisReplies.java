@@ -71,7 +71,7 @@ record RedisReplies(String place) {
       try {
         return await(pending, max);
       } catch (IOException e) {
-        var unused = pending.thenAccept(RedisConnection::closeAsync);
+        var _ = pending.thenAccept(RedisConnection::closeAsync);
         if (attempt == MAX_ATTEMPTS || !LOST_REASON.equals(Causes.root(e).getMessage())) {
           throw e;
         }

@@ -1712,7 +1712,6 @@ class GalleryTest {
   void saysThatOtherCodeHoldsTheThreads(String name, boolean hostsService, double busy)
       throws Exception {
     RunReportDataBuilder report = frozen(1);
-    report.info(RunInfoData.toBuilder(report.build().info()).javaVersion("21.0.5+11").build());
     Fault held = new Fault.ThreadsHeld("drone-1", hostsService, OptionalDouble.of(busy), 2);
 
     assertAnswer(name, with(held, report));

@@ -53,7 +53,7 @@ final class StreamRequest {
     if (isUpload) {
       deferred.incomplete();
     } else if (outcome == null) {
-      var unused =
+      var _ =
           Waits.completeAfter(NANOSECONDS.convert(maxSilence), silence, true)
               .thenRun(this::accepted);
     }

@@ -32,8 +32,7 @@ final class ShutdownGuard implements AutoCloseable {
   }
 
   private void terminate() {
-    var unused =
-        end.thenAccept(action -> action.accept("the JVM that runs the tests was shut down"));
+    var _ = end.thenAccept(action -> action.accept("the JVM that runs the tests was shut down"));
     try {
       closed.await(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {

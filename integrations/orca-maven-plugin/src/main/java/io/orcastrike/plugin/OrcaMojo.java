@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 /** What all goals share: the test's parameters, and the JVM that runs the command line. */
 @SuppressWarnings("NullAway.Init") // Maven injects the fields
 abstract class OrcaMojo extends AbstractMojo {
-  private static final int REQUIRED_JAVA = 21;
 
   /** The load test's class. Required only if the project contains several. */
   @Parameter(property = "orca.test")
@@ -164,18 +163,10 @@ abstract class OrcaMojo extends AbstractMojo {
     }
   }
 
-  private String java() throws MojoExecutionException {
+  private String java() {
     Toolchain toolchain = toolchains.getToolchainFromBuildContext("jdk", session);
     String java = toolchain == null ? null : toolchain.findTool("java");
-    if (java != null) {
-      return java;
-    }
-    if (Runtime.version().feature() < REQUIRED_JAVA) {
-      throw new MojoExecutionException(
-          "Orca requires Java %s or newer, but Maven runs on Java %s and the project selects no toolchain. Set JAVA_HOME to a newer JDK, or select one with maven-toolchains-plugin."
-              .formatted(REQUIRED_JAVA, Runtime.version().feature()));
-    }
-    return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    return java != null ? java : Path.of(System.getProperty("java.home"), "bin", "java").toString();
   }
 
   private String commandLineClassPath() throws MojoExecutionException {
@@ -193,7 +184,7 @@ abstract class OrcaMojo extends AbstractMojo {
           .resolveDependencies(session.getRepositorySession(), new DependencyRequest(request, null))
           .getArtifactResults()
           .stream()
-          .map(result -> result.getArtifact().getFile().getPath())
+          .map(result -> result.getArtifact().getPath().toString())
           .toList();
     } catch (DependencyResolutionException e) {
       throw new MojoExecutionException(

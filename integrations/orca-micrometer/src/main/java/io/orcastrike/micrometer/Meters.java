@@ -114,7 +114,7 @@ final class Meters {
       FunctionCounter.builder(PREFIX + name, value, Value::number).tags(all).register(registry);
     } else {
       // Counters hold their values weakly; gauges keep them alive through this object.
-      Gauge.builder(PREFIX + name, this, unused -> value.number)
+      Gauge.builder(PREFIX + name, this, _ -> value.number)
           .strongReference(true)
           .tags(all)
           .baseUnit(unit)

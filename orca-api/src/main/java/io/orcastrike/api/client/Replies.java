@@ -96,8 +96,7 @@ public final class Replies<K, V> implements AutoCloseable {
   }
 
   /**
-   * Creates an instance for a client that must be used by one thread, or that blocks in {@code
-   * synchronized} code, which stalls other virtual threads before Java 24.
+   * Creates an instance for a client that must be used by one thread.
    *
    * <p>If a wait fails, a request that is still queued is not sent. One that is being sent is not
    * interrupted, since that would break the shared connection of clients such as ActiveMQ's; give

@@ -36,7 +36,7 @@ class CompanyTest {
 
   @BeforeAll
   static void installProvider() throws Exception {
-    Npm.install(root, "oidc-provider@8.8.1");
+    Npm.install(root, "oidc-provider@9.17.0");
   }
 
   @ParameterizedTest

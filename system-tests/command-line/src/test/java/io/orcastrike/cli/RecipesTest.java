@@ -109,7 +109,7 @@ class RecipesTest {
     Files.copy(
         Checkout.file("system-tests/command-line/src/test/resources/recipes/server.mjs"),
         installed.resolve("server.mjs"));
-    Npm.install(installed, "ws@8.23.0", "socket.io@4.8.4", "graphql-ws@6.4.2", "graphql@16.16.0");
+    Npm.install(installed, "ws@8.23.4", "socket.io@4.8.4", "graphql-ws@6.5.0", "graphql@17.2.0");
   }
 
   @BeforeEach

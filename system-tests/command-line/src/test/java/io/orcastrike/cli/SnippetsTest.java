@@ -87,7 +87,7 @@ class SnippetsTest {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
     List<String> options =
-        List.of("--release", "21", "-proc:none", "-Xlint:none", "-d", classes.toString());
+        List.of("--release", "25", "-proc:none", "-Xlint:none", "-d", classes.toString());
     compiler.getTask(null, null, found, options, null, blocks).call();
     return found.getDiagnostics().stream()
         .filter(each -> each.getKind() == Diagnostic.Kind.ERROR)

@@ -38,7 +38,6 @@ class InstallationTest {
     assertThat(Installation.home().resolve("jre/legal/java.base")).isNotEmptyDirectory();
   }
 
-  /** Runs a test, because before Java 25 only the classes that a command needs are loaded. */
   @Test
   void readsTheClassesOfACommandFromItsArchive() throws Exception {
     Path test = Files.writeString(folder.resolve("ShopTest.java"), HowTo.TEST);

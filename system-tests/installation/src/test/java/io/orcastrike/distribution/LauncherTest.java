@@ -35,7 +35,7 @@ class LauncherTest {
       Files.createDirectories(root.resolve(file).getParent());
       Files.createFile(root.resolve(file));
     }
-    writeMaven("mvnw");
+    writeMaven("mvnw", "3.10.3");
     String link =
         "for p in bash find mkdir tail tee touch; do ln -s \"$(command -v $p)\" \"$0\"; done";
     Path bin = Files.createDirectory(root.resolve("bin"));
@@ -57,10 +57,11 @@ class LauncherTest {
     assertThat(build()).containsExactly("mvnw");
   }
 
-  @Test
-  void prefersInstalledMaven() throws Exception {
-    writeMaven("bin/mvn");
-    assertThat(build()).containsExactly("bin/mvn");
+  @ParameterizedTest
+  @CsvSource({"3.9.16, mvnw", "3.10.0, bin/mvn", "4.0.0, bin/mvn"})
+  void prefersInstalledMavenUnlessItIsTooOld(String version, String used) throws Exception {
+    writeMaven("bin/mvn", version);
+    assertThat(build()).containsExactly(used);
   }
 
   /** The command line's jar has a copy of the wrapper, for new projects. */
@@ -107,15 +108,16 @@ class LauncherTest {
         .isEqualTo(saves);
   }
 
-  private void writeMaven(String name) throws IOException {
+  private void writeMaven(String name, String version) throws IOException {
     String script =
         """
         #!/bin/sh
+        if [ "$2" = -v ]; then echo 'Apache Maven %s'; exit; fi
         echo %s >>builds
         mkdir -p distribution/target/lib
         echo %s >distribution/target/lib/.built
         """
-            .formatted(name, BUILT);
+            .formatted(version, name, BUILT);
     assertThat(Files.writeString(root.resolve(name), script).toFile().setExecutable(true)).isTrue();
   }
 

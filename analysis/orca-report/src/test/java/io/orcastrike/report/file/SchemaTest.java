@@ -3,9 +3,9 @@ package io.orcastrike.report.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.networknt.schema.InputFormat;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import io.orcastrike.fixtures.Checkout;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Conclusion;
@@ -46,10 +46,10 @@ class SchemaTest {
     assertThat(Files.readString(file)).isEqualTo(text);
   }
 
-  private static JsonSchema schema(String name) throws IOException {
+  private static Schema schema(String name) throws IOException {
     JsonNode schema = ReportMapper.JSON.readTree(DOCS.resolve(name).toFile());
     close(schema);
-    return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
+    return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
         .getSchema(schema.toString());
   }
 

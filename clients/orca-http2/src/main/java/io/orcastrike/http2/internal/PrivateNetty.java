@@ -11,8 +11,8 @@ public final class PrivateNetty {
   /**
    * Runs code that may be the first to use Netty, and returns its result.
    *
-   * <p>Netty keeps stack traces and, before Java 24, the access control context of the thread that
-   * initializes it. So the code runs on a new virtual thread, which holds none of a test's classes.
+   * <p>Netty keeps stack traces of the thread that initializes it. So the code runs on a new
+   * virtual thread, which holds none of a test's classes.
    */
   public static <T> T initialize(Supplier<T> firstUse) {
     return CompletableFuture.supplyAsync(

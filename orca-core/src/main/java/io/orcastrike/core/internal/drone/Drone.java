@@ -364,8 +364,8 @@ public final class Drone implements Runnable, AutoCloseable {
         case Effect.Abort abort -> onRun(current -> current.abort(abort.failure()));
         case Effect.Lease lease -> onRun(current -> current.renewLease(lease.until()));
         case Effect.Release release -> release(release.reason());
-        case Effect.Unfit unused -> becomeUnfit();
-        case Effect.OfLeader unused -> {}
+        case Effect.Unfit _ -> becomeUnfit();
+        case Effect.OfLeader _ -> {}
         case Effect.Follow follow -> onRun(current -> current.follow(follow));
         case Effect.Discarded it ->
             LOG.warn(

@@ -27,7 +27,7 @@ public final class EventLoops {
   /** Waits until each loop has run an empty task, or the limit in nanoseconds has passed. */
   void roundTrip(long limit) throws InterruptedException {
     Semaphore done = new Semaphore(0);
-    boolean unused = done.tryAcquire(submit(done::release), limit, TimeUnit.NANOSECONDS);
+    boolean _ = done.tryAcquire(submit(done::release), limit, TimeUnit.NANOSECONDS);
   }
 
   /**

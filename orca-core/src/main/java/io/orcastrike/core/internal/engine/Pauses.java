@@ -32,11 +32,6 @@ final class Pauses {
   /** A client whose event loop is blocked must not stop the users of other clients. */
   private static final long MAX_ROUND_TRIP = 10_000_000L;
 
-  /** Before Java 24, users who pause inside monitors can leave no carrier thread for the waker. */
-  private static final boolean MONITORS_PIN = Runtime.version().feature() < 24;
-
-  private static final long MAX_PINNED = 1_000_000_000L;
-
   private final Clock clock;
   private final EventLoops loops;
   private final int batch;
@@ -72,12 +67,7 @@ final class Pauses {
     }
     Pause pause = add(begin + length);
     while (clock.nanos() - pause.due < 0) {
-      if (MONITORS_PIN) {
-        LockSupport.parkNanos(
-            this, Math.min(pause.due - clock.nanos(), Long.MAX_VALUE - MAX_PINNED) + MAX_PINNED);
-      } else {
-        LockSupport.park(this);
-      }
+      LockSupport.park(this);
       if (Thread.interrupted()) {
         remove(pause);
         throw new InterruptedException();

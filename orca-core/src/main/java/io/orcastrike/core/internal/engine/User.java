@@ -32,7 +32,7 @@ public final class User {
 
   /**
    * The value of one key. Each has its own lock, since a factory may wait for threads that need
-   * other keys. A monitor would also pin the virtual thread on Java 21.
+   * other keys.
    */
   private static final class State {
     final Object key;

@@ -75,7 +75,7 @@ public final class WorkloadRun {
         schedule.workload().scenarios().stream()
             .map(scenario -> recorder.scenario(schedule.name(), scenario.name(), measured))
             .toList();
-    this.thinkTimes = scenarios.stream().map(unused -> new ThinkTime()).toList();
+    this.thinkTimes = scenarios.stream().map(_ -> new ThinkTime()).toList();
   }
 
   Schedule schedule() {

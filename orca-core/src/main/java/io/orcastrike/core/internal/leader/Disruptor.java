@@ -130,7 +130,7 @@ final class Disruptor {
       return Optional.empty();
     }
     try {
-      var unused = TimeLimit.await(TimeLimit.endOf(call.task), MAX_AFTER_LOAD, stopped);
+      var _ = TimeLimit.await(TimeLimit.endOf(call.task), MAX_AFTER_LOAD, stopped);
       return check();
     } finally {
       running = null;

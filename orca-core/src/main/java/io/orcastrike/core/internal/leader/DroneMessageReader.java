@@ -59,16 +59,15 @@ public final class DroneMessageReader {
             join.planDigest(),
             join.asked());
       }
-      case Message.Status unused -> {} // bounded by its constructor
-      case Message.Reserve unused -> {}
-      case Message.Preparing unused -> {}
-      case Message.Fetch unused -> {} // counts only if it names a part of an attachment
+      case Message.Status _ -> {} // bounded by its constructor
+      case Message.Reserve _, Message.Preparing _ -> {}
+      case Message.Fetch _ -> {} // counts only if it names a part of an attachment
       case Message.Refuse refuse -> {
         return clipped(refuse);
       }
       case Message.DroneHeartbeat heartbeat -> claims.check(heartbeat);
       case Message.Batch batch -> claims.check(batch);
-      case Message.Confirm unused -> {} // counts only if it names the leader's own T0
+      case Message.Confirm _ -> {} // counts only if it names the leader's own T0
       default ->
           throw new IllegalArgumentException(
               "unexpected leader message from a drone: " + message.getClass().getSimpleName());

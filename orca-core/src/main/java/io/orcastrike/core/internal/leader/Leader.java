@@ -391,8 +391,7 @@ public final class Leader {
         case Effect.Merge merge -> load.ifPresent(running -> running.merge(merge));
         case Effect.Lost lost -> load.ifPresent(running -> running.lose(lost));
         case Effect.Send send -> unsent.add(send);
-        case Effect.Over unused -> {}
-        case Effect.OfDrone unused -> {}
+        case Effect.Over _, Effect.OfDrone _ -> {}
       }
     }
   }

@@ -318,7 +318,7 @@ final class ReportAssembler {
     Map<String, List<String>> givenBy = new LinkedHashMap<>();
     for (DroneResult drone : drones) {
       for (String text : new LinkedHashSet<>(drone.warnings())) {
-        givenBy.computeIfAbsent(text, unused -> new ArrayList<>()).add(drone.name());
+        givenBy.computeIfAbsent(text, _ -> new ArrayList<>()).add(drone.name());
       }
     }
     givenBy.forEach((text, names) -> warn(Fault.Topic.DRONE, listed(names) + ": " + text));

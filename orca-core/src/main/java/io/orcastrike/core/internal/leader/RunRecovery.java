@@ -101,7 +101,7 @@ public final class RunRecovery implements AutoCloseable {
 
   /** Tells whether a folder has a journal that may hold figures which no result has. */
   static boolean isNeeded(Path folder) {
-    try (RunRecovery unused = of(folder)) {
+    try (var _ = of(folder)) {
       return true;
     } catch (NoSuchFileException | EOFException | FileAlreadyExistsException e) {
       return false;

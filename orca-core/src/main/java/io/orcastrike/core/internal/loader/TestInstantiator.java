@@ -206,8 +206,8 @@ final class TestInstantiator {
       return notFound(
           "cannot load class %s: %s".formatted(name, thrown.getMessage()),
           "the test was built with a newer JDK; for a .java file, that is the leader's JDK",
-          "upgrade Java here, or compile with --release 21; for a .java file, run the leader on"
-              + " Java 21",
+          "upgrade Java here, or compile with --release 25; for a .java file, run the leader on"
+              + " Java 25",
           thrown);
     }
     boolean untrusted = thrown instanceof SecurityException;

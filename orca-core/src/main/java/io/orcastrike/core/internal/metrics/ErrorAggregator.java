@@ -78,7 +78,7 @@ public final class ErrorAggregator {
           groups.size() < MetricLimits.MAX_ERROR_GROUPS || groups.containsKey(part.key());
       MetricsSnapshot.Failures added = isKept ? part : part.asOther();
       groups
-          .computeIfAbsent(added.key(), unused -> new Group())
+          .computeIfAbsent(added.key(), _ -> new Group())
           .add(added, snapshot.from(), snapshot.to());
     }
   }

@@ -20,7 +20,7 @@ final class RecentLosses {
     wakeUps.merge(second, snapshot.drone().wakeUpLag().max().orElse(0), Math::max);
     for (MetricsSnapshot.Connections part : snapshot.connections()) {
       if (part.event().state() == State.LOST) {
-        lost.computeIfAbsent(second, unused -> new ConnectionAggregator()).add(part);
+        lost.computeIfAbsent(second, _ -> new ConnectionAggregator()).add(part);
       }
     }
   }

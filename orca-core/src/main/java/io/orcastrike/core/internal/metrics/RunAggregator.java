@@ -115,11 +115,11 @@ public final class RunAggregator {
     int second = Math.max(covered, received.from());
     if (closes) {
       pauses
-          .computeIfAbsent(second, unused -> new ArrayList<>())
+          .computeIfAbsent(second, _ -> new ArrayList<>())
           .add(drones.get(drone).newPauses(received.drone()));
     }
     MetricsSnapshot added = addToTotals(drone, received, closes);
-    seconds.computeIfAbsent(second, unused -> new MetricsAggregator()).addDeferred(added);
+    seconds.computeIfAbsent(second, _ -> new MetricsAggregator()).addDeferred(added);
     drones.get(drone).losses().add(second, added);
     coverUpTo(reached());
     judged.ifPresent(it -> it.aggregator.add(drone, it.snapshots.of(drone, received), closes));
@@ -136,7 +136,7 @@ public final class RunAggregator {
         it -> it.aggregator.addAfterLoad(drone, it.snapshots.of(drone, received), closes));
     if (!added.counters().isEmpty() || !added.distributions().isEmpty()) {
       int second = Math.max(covered, received.from());
-      seconds.computeIfAbsent(second, unused -> new MetricsAggregator()).addDeferred(added);
+      seconds.computeIfAbsent(second, _ -> new MetricsAggregator()).addDeferred(added);
     }
   }
 
@@ -167,8 +167,7 @@ public final class RunAggregator {
       whole.addErrors(next.parts);
       for (MetricsSnapshot.Journey journey : next.parts.journeys()) {
         journeys
-            .computeIfAbsent(
-                List.of(journey.workload(), journey.scenario()), unused -> new StepOrder())
+            .computeIfAbsent(List.of(journey.workload(), journey.scenario()), _ -> new StepOrder())
             .addAll(journey.steps());
       }
     }

@@ -26,7 +26,7 @@ public final class SlowIterationAggregator {
       return;
     }
     TreeSet<SlowIteration> slowest =
-        scenarios.computeIfAbsent(key, unused -> new TreeSet<>(SlowIteration.ORDER));
+        scenarios.computeIfAbsent(key, _ -> new TreeSet<>(SlowIteration.ORDER));
     slowest.add(iteration);
     if (slowest.size() > SlowIteration.MAX_PER_SCENARIO) {
       slowest.pollLast();

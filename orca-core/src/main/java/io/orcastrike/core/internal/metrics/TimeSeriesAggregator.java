@@ -80,7 +80,7 @@ final class TimeSeriesAggregator {
     open.forEach(
         (key, times) -> {
           if (times.count() > 0) {
-            closed.computeIfAbsent(key, unused -> new ArrayList<>()).add(point(key, from, times));
+            closed.computeIfAbsent(key, _ -> new ArrayList<>()).add(point(key, from, times));
           }
         });
     open.clear();

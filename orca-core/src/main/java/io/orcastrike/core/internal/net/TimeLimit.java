@@ -102,7 +102,7 @@ public final class TimeLimit {
         case null, default -> throw new IOException(what + " failed: " + e.getCause(), e);
       }
     } catch (TimeoutException | InterruptedException e) {
-      var unused = opened.thenAcceptAsync(TimeLimit::close, Thread::startVirtualThread);
+      var _ = opened.thenAcceptAsync(TimeLimit::close, Thread::startVirtualThread);
       if (e instanceof InterruptedException interrupt) {
         throw interrupt;
       }

@@ -45,7 +45,7 @@ public final class WakeableSubscription implements Transport.Subscription {
   public Optional<byte[]> next(Duration timeout) throws InterruptedException {
     CompletableFuture<Optional<byte[]>> current = call;
     if (current != null) {
-      boolean unused = signals.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      var _ = signals.tryAcquire(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } else if (timeout.compareTo(SHORT) <= 0) {
       return subscription.next(timeout);
     } else {

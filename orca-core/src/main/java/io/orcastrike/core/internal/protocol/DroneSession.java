@@ -165,22 +165,21 @@ final class DroneSession {
       case Message.Piece piece -> onPiece(from, piece, now);
       case Message.Start start -> onStart(from, start, now);
       case Message.LeaderHeartbeat heartbeat -> onHeartbeat(from, heartbeat, now);
-      case Message.Lost unused -> onLost(now);
+      case Message.Lost _ -> onLost(now);
       // DroneStateMachine handles these.
-      case Message.RollCall unused -> {}
-      case Message.Offer unused -> {}
+      case Message.RollCall _, Message.Offer _ -> {}
       // These are not meant for drones.
-      case Message.TeamFormed unused -> {}
-      case Message.Status unused -> {}
-      case Message.Runs unused -> {}
-      case Message.Reserve unused -> {}
-      case Message.Preparing unused -> {}
-      case Message.Fetch unused -> {}
-      case Message.Join unused -> {}
-      case Message.Refuse unused -> {}
-      case Message.Confirm unused -> {}
-      case Message.DroneHeartbeat unused -> {}
-      case Message.Batch unused -> {}
+      case Message.TeamFormed _,
+          Message.Status _,
+          Message.Runs _,
+          Message.Reserve _,
+          Message.Preparing _,
+          Message.Fetch _,
+          Message.Join _,
+          Message.Refuse _,
+          Message.Confirm _,
+          Message.DroneHeartbeat _,
+          Message.Batch _ -> {}
     }
   }
 
@@ -348,8 +347,7 @@ final class DroneSession {
     switch (state) {
       case Reserved(boolean asksToLeave) ->
           repeat(new Message.Reserve(asksToLeave && !isWelcome), timing.heartbeat(), now);
-      case Invited unused -> repeat(new Message.Preparing(), timing.heartbeat(), now);
-      case Preparing unused -> repeat(new Message.Preparing(), timing.heartbeat(), now);
+      case Invited _, Preparing _ -> repeat(new Message.Preparing(), timing.heartbeat(), now);
       case Joined joined -> repeat(joined.join(), timing.heartbeat(), now);
       case Armed(Joined joined, Message.Start start) -> {
         repeat(new Message.Confirm(start.t0()), timing.repeat(), now);
@@ -542,14 +540,11 @@ final class DroneSession {
   /** Returns the state as a roll call shows it. */
   DroneInfo.State publicState() {
     return switch (state) {
-      case Reserved unused -> DroneInfo.State.RESERVED;
-      case Invited unused -> DroneInfo.State.PREPARING;
-      case Preparing unused -> DroneInfo.State.PREPARING;
-      case Joined unused -> DroneInfo.State.READY;
-      case Armed unused -> DroneInfo.State.READY;
-      case Running unused -> DroneInfo.State.RUNNING;
-      case Stopped unused -> DroneInfo.State.FINISHING;
-      case Over unused -> DroneInfo.State.FINISHING;
+      case Reserved _ -> DroneInfo.State.RESERVED;
+      case Invited _, Preparing _ -> DroneInfo.State.PREPARING;
+      case Joined _, Armed _ -> DroneInfo.State.READY;
+      case Running _ -> DroneInfo.State.RUNNING;
+      case Stopped _, Over _ -> DroneInfo.State.FINISHING;
     };
   }
 

@@ -146,25 +146,26 @@ public final class LeaderStateMachine {
       // From a drone, in the order of a run
       case Message.Status status -> handleStatus(from, status, now);
       case Message.Reserve reserve -> handleReserve(from, reserve, now);
-      case Message.Preparing unused -> applyAndAnswer(envelope, now);
+      case Message.Preparing _ -> applyAndAnswer(envelope, now);
       case Message.Fetch fetch -> handleFetch(from, fetch, now);
-      case Message.Join unused -> applyAndAnswer(envelope, now);
-      case Message.Refuse unused -> applyAndAnswer(envelope, now);
-      case Message.Confirm unused -> applyAndAnswer(envelope, now);
-      case Message.DroneHeartbeat unused -> applyAndAnswer(envelope, now);
-      case Message.Batch unused -> applyAndAnswer(envelope, now);
+      case Message.Join _,
+          Message.Refuse _,
+          Message.Confirm _,
+          Message.DroneHeartbeat _,
+          Message.Batch _ ->
+          applyAndAnswer(envelope, now);
       // From this leader
-      case Message.LeaderHeartbeat unused -> handleEcho(from, now);
+      case Message.LeaderHeartbeat _ -> handleEcho(from, now);
       // Not meant for the leader of a run
-      case Message.RollCall unused -> {}
-      case Message.Runs unused -> {}
-      case Message.Offer unused -> {}
-      case Message.Invitation unused -> {}
-      case Message.Piece unused -> {}
-      case Message.Acknowledgement unused -> {}
-      case Message.TeamFormed unused -> {}
-      case Message.Start unused -> {}
-      case Message.Lost unused -> {}
+      case Message.RollCall _,
+          Message.Runs _,
+          Message.Offer _,
+          Message.Invitation _,
+          Message.Piece _,
+          Message.Acknowledgement _,
+          Message.TeamFormed _,
+          Message.Start _,
+          Message.Lost _ -> {}
     }
     return effects.taken();
   }
@@ -223,7 +224,7 @@ public final class LeaderStateMachine {
     // Batches are ordered separately; one that overtakes a heartbeat must not make it stale.
     boolean isNew = !(message instanceof Message.Batch) && drone.isNewMessage(envelope.header());
     switch (message) {
-      case Message.Join unused when isNew -> {
+      case Message.Join _ when isNew -> {
         formation.noteJoin(envelope.header());
         // A member of a running team joins again only if it could not begin.
         loseIfRunning(

@@ -145,7 +145,7 @@ public final class MetricsRecorder {
   public ScenarioRecorder scenario(String workload, String scenario, MeasuredPeriod period) {
     return scenarios.computeIfAbsent(
         new ScenarioKey(workload, scenario),
-        unused -> new ScenarioRecorder(this, workload, scenario, period));
+        _ -> new ScenarioRecorder(this, workload, scenario, period));
   }
 
   /** Returns the recorder for writes to ledgers. */

@@ -80,7 +80,7 @@ public final class ScenarioRecorder {
 
     private Step(NestedStep place) {
       this.place = place;
-      this.streak = streaks.computeIfAbsent(place.step(), unused -> new StreakRecorder());
+      this.streak = streaks.computeIfAbsent(place.step(), _ -> new StreakRecorder());
     }
 
     /** Returns what follows its redirects. */
@@ -202,7 +202,7 @@ public final class ScenarioRecorder {
     return children(steps, place)
         .computeIfAbsent(
             place.step(),
-            unused -> {
+            _ -> {
               order.add(place, previous == null ? null : previous.place);
               return new Step(place);
             });
@@ -222,14 +222,14 @@ public final class ScenarioRecorder {
     return children(phases, place)
         .computeIfAbsent(
             isAsGiven ? name : place.step(),
-            unused -> {
+            _ -> {
               order.addLast(place);
               return new Step(place);
             });
   }
 
   private static Map<String, Step> children(Map<String, Map<String, Step>> all, NestedStep place) {
-    return all.computeIfAbsent(place.parent(), unused -> new ConcurrentHashMap<>());
+    return all.computeIfAbsent(place.parent(), _ -> new ConcurrentHashMap<>());
   }
 
   /** Returns the step that stands for whole iterations, as long as none has begun a step. */
@@ -362,7 +362,7 @@ public final class ScenarioRecorder {
 
   /** Returns the timer of the scenario's connections of a protocol. */
   public OpenTime openTime(String protocol) {
-    return openTimes.computeIfAbsent(recorder.protocol(protocol), unused -> new OpenTime(period));
+    return openTimes.computeIfAbsent(recorder.protocol(protocol), _ -> new OpenTime(period));
   }
 
   List<MetricsSnapshot.Connections> cutOpenTimes(long now) {

@@ -41,7 +41,7 @@ final class VariantRecorder {
   }
 
   void add(Text text, boolean isWarmUp) {
-    Tally tally = byShape.computeIfAbsent(text.shape, unused -> new Tally(text));
+    Tally tally = byShape.computeIfAbsent(text.shape, _ -> new Tally(text));
     byShape.putLast(text.shape, tally);
     if (byShape.size() > MAX_REMEMBERED) {
       byShape.pollFirstEntry();

@@ -94,7 +94,7 @@ public final class Listeners {
       throws IOException {
     Process process =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
-    var unused =
+    var _ =
         Waits.completeAfter(SECONDS.toNanos(MAX_SECONDS), new CompletableFuture<>(), process)
             .thenAccept(Process::destroyForcibly);
     try (BufferedReader output = process.inputReader(ISO_8859_1)) {

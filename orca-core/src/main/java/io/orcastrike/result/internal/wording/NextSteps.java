@@ -90,14 +90,10 @@ public record NextSteps(RunInfo info) {
 
   /** Returns the step against code that holds a drone's virtual threads. */
   public List<Line> freeThreads(Fault.ThreadsHeld held) {
-    // A drone may have another version of Java than its leader.
-    boolean mayPin = info.drones().size() > 1 || info.javaVersion().matches("2[123]\\b.*");
-    String lead = "Let";
-    if (held.hostsService()) {
-      lead = "Run the service in a process of its own. Or, if it uses virtual threads, let";
-    } else if (mayPin) {
-      lead = "If a client or driver waits inside synchronized, use Java 24 or newer. Or let";
-    }
+    String lead =
+        held.hostsService()
+            ? "Run the service in a process of its own. Or, if it uses virtual threads, let"
+            : "Let";
     return moreCarriers(lead, Math.clamp(4L * held.carriers(), MANY_CARRIERS, MAX_CARRIERS));
   }
 

@@ -122,8 +122,8 @@ class TestClassScannerTest {
         .isInstanceOf(TestNotFoundException.class)
         .hasMessageContaining(
             "Shop was compiled for Java %s, but this is Java %s".formatted(newer, newer - 1))
-        .hasMessageContaining("compile with --release 21")
-        .hasMessageContaining("run the leader on Java 21");
+        .hasMessageContaining("compile with --release 25")
+        .hasMessageContaining("run the leader on Java 25");
   }
 
   private static void changeVersion(Path file, int version) throws IOException {

@@ -145,7 +145,7 @@ final class PrometheusEndpoint implements AutoCloseable {
   public void close() throws InterruptedException {
     try {
       if (isRead && isOver) {
-        boolean unused = finalScrape.await(LAST_READING.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = finalScrape.await(LAST_READING.toMillis(), TimeUnit.MILLISECONDS);
       }
     } finally {
       server.stop(0);

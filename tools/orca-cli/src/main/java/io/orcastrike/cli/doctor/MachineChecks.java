@@ -21,8 +21,6 @@ final class MachineChecks implements Check {
   /** The heap's share; sockets, stacks and the JVM need the rest. */
   private static final double MAX_SHARE = 0.9;
 
-  private static final int ADVISED_JAVA = 25;
-
   /** Each iteration in flight may hold a socket; 10,000 are in flight at most by default. */
   private static final long ENOUGH_FILES = 16_384;
 
@@ -52,7 +50,7 @@ final class MachineChecks implements Check {
           system instanceof UnixOperatingSystemMXBean unix ? unix.getMaxFileDescriptorCount() : -1;
     }
     return List.of(
-        java(Runtime.version().feature(), Runtime.version().toString()),
+        CheckOutcome.ok("java", Runtime.version().toString()),
         processors(runtime.availableProcessors(), CpuLimit.read()),
         memory(runtime.maxMemory(), memory),
         openFiles(files),
@@ -85,22 +83,6 @@ final class MachineChecks implements Check {
         ? CheckOutcome.ok("memory", figure)
         : CheckOutcome.warning(
             "memory", figure, "leave 10% for sockets and stacks: ORCA_JAVA_OPTS=-Xmx…");
-  }
-
-  /**
-   * Checks the Java version.
-   *
-   * @param feature its number, such as 25
-   * @param version the full version
-   */
-  static CheckOutcome java(int feature, String version) {
-    return feature >= ADVISED_JAVA
-        ? CheckOutcome.ok("java", version)
-        : CheckOutcome.warning(
-            "java",
-            version,
-            "Java 25 is recommended: before Java 24, blocking in synchronized code pins"
-                + " virtual threads; set ORCA_JAVA_HOME");
   }
 
   /**

@@ -94,7 +94,7 @@ public final class Kubectl {
         Process process = start(process(arguments).redirectError(stderr.toFile()));
         // Avoid --request-timeout: it makes kubectl in a pod ignore the pod's service account.
         CompletableFuture<Process> ended = process.onExit().orTimeout(MAX_SECONDS, SECONDS);
-        var unused =
+        var _ =
             ended.exceptionally(
                 late -> {
                   process.toHandle().destroyForcibly();

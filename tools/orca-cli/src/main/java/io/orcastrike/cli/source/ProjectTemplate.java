@@ -101,7 +101,6 @@ public final class ProjectTemplate {
                 .replace("$VERSION", version)
                 .replace("$PACKAGE", pack)
                 .replace("$TYPE", type)
-                .replace("$JAVA", String.valueOf(Runtime.version().feature()))
                 .replace("$BUILD", gradle ? "gradle" : "./mvnw")
                 .replace("$OUTPUT", gradle ? "build" : "target")
                 .replace("$ID", repository.map(Repository::id).orElse(DEFAULT_ID))

@@ -11,7 +11,7 @@
   <!-- Settings such as orca.baseline reach only the goals (orca:run) from here. For mvn test, use junit-platform.properties. -->
   <properties>
     <orca.version>$VERSION</orca.version>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Where mvn deploy publishes the test, and drones find it: -Drepository=https://... -->
     <repository>file://${project.basedir}/target/repository</repository>
@@ -95,7 +95,7 @@ $GRPC     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
-      <version>5.14.5</version>
+      <version>6.1.3</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -118,16 +118,16 @@ $GRPC       <!-- Downloads protoc, and generates stubs from src/main/proto. -->
 $GRPC       <plugin>
 $GRPC         <groupId>io.github.ascopes</groupId>
 $GRPC         <artifactId>protobuf-maven-plugin</artifactId>
-$GRPC         <version>3.10.3</version>
+$GRPC         <version>5.1.14</version>
 $GRPC         <configuration>
-$GRPC           <protocVersion>${protobuf.version}</protocVersion>
-$GRPC           <binaryMavenPlugins>
-$GRPC             <binaryMavenPlugin>
+$GRPC           <protoc>${protobuf.version}</protoc>
+$GRPC           <plugins>
+$GRPC             <plugin kind="binary-maven">
 $GRPC               <groupId>io.grpc</groupId>
 $GRPC               <artifactId>protoc-gen-grpc-java</artifactId>
 $GRPC               <version>${grpc.version}</version>
-$GRPC             </binaryMavenPlugin>
-$GRPC           </binaryMavenPlugins>
+$GRPC             </plugin>
+$GRPC           </plugins>
 $GRPC         </configuration>
 $GRPC         <executions>
 $GRPC           <execution>
@@ -137,21 +137,6 @@ $GRPC             </goals>
 $GRPC           </execution>
 $GRPC         </executions>
 $GRPC       </plugin>
-      <!-- A JDK of version 21 or newer, whatever mvn itself runs on. -->
-      <plugin>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[21,)</version>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
         <version>3.5.0</version>
@@ -162,7 +147,7 @@ $GRPC       </plugin>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
       </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>

@@ -39,12 +39,6 @@ class ReadingsTest {
   }
 
   @Test
-  void recommendsJava25() throws Exception {
-    found(MachineChecks.java(25, "25.0.1+8"), Level.OK, "25.0.1");
-    found(MachineChecks.java(21, "21.0.9+10"), Level.WARNING, "21.0.9");
-  }
-
-  @Test
   void warnsAboutCpuQuota() throws Exception {
     found(MachineChecks.processors(4, OptionalDouble.empty()), Level.OK, "4");
     found(MachineChecks.processors(2, OptionalDouble.of(2)), Level.OK, "2, CPU quota 2");

@@ -95,7 +95,7 @@ final class FlameData {
     json.writeNumberField("fast", fast);
     json.writeArrayFieldStart("path");
     for (Box box : path) {
-      json.writeNumber(numbers.computeIfAbsent(box, unused -> numbers.size()));
+      json.writeNumber(numbers.computeIfAbsent(box, _ -> numbers.size()));
     }
     json.writeEndArray();
     json.writeEndObject();

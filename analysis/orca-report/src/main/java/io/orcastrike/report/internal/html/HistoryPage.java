@@ -126,7 +126,7 @@ public final class HistoryPage {
           String value = runs.get(i).label(name);
           String change = name + (value.isEmpty() ? " is gone" : " is now " + value);
           String first = "#%s: %s".formatted(Formats.count(i + 1L), change);
-          marks.merge(i + 1, first, (earlier, unused) -> earlier + ", " + change);
+          marks.merge(i + 1, first, (earlier, _) -> earlier + ", " + change);
         }
       }
     }

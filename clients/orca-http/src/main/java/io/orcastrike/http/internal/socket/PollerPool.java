@@ -6,14 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Up to one poller per processor, started on demand. Pollers are used only on Linux with Java 25 or
- * later; elsewhere, polling would pin the carrier thread.
+ * Up to one poller per processor, started on demand. Pollers are used only on Linux; elsewhere,
+ * polling would pin the carrier thread.
  *
  * <p>Safe for use by many threads.
  */
 public final class PollerPool implements AutoCloseable {
-  private static final boolean MAY_POLL =
-      Runtime.version().feature() >= 25 && System.getProperty("os.name").equals("Linux");
+  private static final boolean MAY_POLL = System.getProperty("os.name").equals("Linux");
 
   private final int max = Runtime.getRuntime().availableProcessors();
   private final List<Poller> started = new ArrayList<>();
