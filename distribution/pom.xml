@@ -160,7 +160,6 @@
               <overWriteReleases>true</overWriteReleases>
               <overWriteSnapshots>true</overWriteSnapshots>
               <outputDirectory>${licenses}</outputDirectory>
-              <silent>true</silent>
             </configuration>
           </execution>
           <!-- Orca's artifacts as a repository: orca new copies them into a project. -->

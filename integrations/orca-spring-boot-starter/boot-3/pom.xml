@@ -18,18 +18,30 @@
 
   <properties>
     <!-- The oldest that is supported: do not update. -->
-    <spring-boot.version>3.2.0</spring-boot.version>
+    <spring-boot.version>3.5.0</spring-boot.version>
   </properties>
 
   <dependencyManagement>
     <dependencies>
-      <!-- The oldest that orca-otlp supports, which is newer than Spring Boot's. -->
+      <!-- The oldest that Orca supports, which are older than Spring Boot's. -->
       <dependency>
-        <groupId>io.opentelemetry</groupId>
-        <artifactId>opentelemetry-bom</artifactId>
-        <version>1.49.0</version>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>2.15.3</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-bom</artifactId>
+        <version>1.12.0</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>co.elastic.clients</groupId>
+        <artifactId>elasticsearch-java</artifactId>
+        <version>8.10.4</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

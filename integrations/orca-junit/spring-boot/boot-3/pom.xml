@@ -16,6 +16,6 @@
 
   <properties>
     <!-- The oldest that is supported: do not update. -->
-    <spring-boot.version>3.2.0</spring-boot.version>
+    <spring-boot.version>3.5.0</spring-boot.version>
   </properties>
 </project>

@@ -11,11 +11,9 @@ import io.orcastrike.spi.TestLoader;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -87,14 +85,7 @@ public final class OrcaAutoConfiguration {
 
   @Bean
   OrcaRuns orcaRuns(
-      ObjectProvider<TestLoader> loaders,
-      Optional<Swarm> swarm,
-      SinkBeans sinks,
-      OrcaProperties properties) {
-    // Spring Boot 3.2 and 3.3 ignore @Fallback.
-    List<TestLoader> own = loaders.stream().filter(each -> !(each instanceof MavenLoader)).toList();
-    TestLoader loader =
-        loaders.getIfUnique(() -> own.size() == 1 ? own.getFirst() : loaders.getObject());
+      TestLoader loader, Optional<Swarm> swarm, SinkBeans sinks, OrcaProperties properties) {
     return new OrcaRuns(loader, swarm, sinks, properties);
   }
 
