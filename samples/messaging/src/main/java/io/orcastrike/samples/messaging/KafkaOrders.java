@@ -10,8 +10,6 @@ import io.orcastrike.api.client.Replies;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -21,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 /** Sends orders to one Kafka topic, and times each until its confirmation arrives in another. */
 @SuppressWarnings("NullAway.Init") // prepare sets the fields
 public final class KafkaOrders implements LoadTest {
-  /** A platform thread, because a producer waits for metadata in synchronized code. */
-  private final ExecutorService sender = Executors.newSingleThreadExecutor();
-
   private @Nullable KafkaShop ownShop;
   private Replies<String, String> replies;
   private KafkaProducer<String, String> producer;
@@ -62,14 +57,13 @@ public final class KafkaOrders implements LoadTest {
     timeout = Orders.timeout(drone.parameters());
     runId = drone.runId();
     keyPrefix = runId + "-" + drone.droneId() + "-";
-    replies = new Replies<>(drone, Orders.REPLIES, sender);
+    replies = new Replies<>(drone, Orders.REPLIES);
     KafkaListener listener = new KafkaListener(broker, this::receive, replies::listenerFailed);
     drone.closeAtEnd(listener::stop);
     listener.brokersOf(Orders.REQUESTS, Orders.REPLIES).forEach(drone::requirePermitted);
     listener.start(Orders.REPLIES);
     producer = producer(broker, timeout.dividedBy(2)); // gives up first, and says why
     drone.closeAtEnd(() -> producer.close(Duration.ofSeconds(1)));
-    drone.closeAtEnd(sender::shutdownNow);
     producer.partitionsFor(Orders.REQUESTS); // so that the first order need not wait for metadata
   }
 
