@@ -27,12 +27,8 @@ record Draw(long seed, Fault fault, Site site, double onset, double share, Set<T
     USERS
   }
 
-  /** Returns the faults that this version of Java can have. */
   static List<Fault> faults() {
-    return Arrays.stream(Fault.values())
-        .filter(fault -> fault != Fault.NONE)
-        .filter(fault -> fault != Fault.PINNING || Runtime.version().feature() < 24)
-        .toList();
+    return Arrays.stream(Fault.values()).filter(fault -> fault != Fault.NONE).toList();
   }
 
   static Draw of(long seed, Fault fault) {
@@ -46,7 +42,6 @@ record Draw(long seed, Fault fault, Site site, double onset, double share, Set<T
       case MONITOR, REENTRANT_LOCK, DEADLOCK -> traits.remove(Trait.VIRTUAL);
       // Exports would fill the pool themselves.
       case FULL_THREAD_POOL -> traits.removeAll(Set.of(Trait.VIRTUAL, Trait.EXPORTS));
-      case PINNING -> traits.add(Trait.VIRTUAL);
       default -> {}
     }
     return new Draw(seed, fault, site, onset, share, traits);
@@ -65,13 +60,7 @@ record Draw(long seed, Fault fault, Site site, double onset, double share, Set<T
       // More would empty the pool, which is another fault.
       case LOCKED_TABLE, IDLE_TRANSACTION -> List.of(0.25, 0.5);
       // Many short uses exhaust the resource, rather than a few long ones.
-      case ROW_LOCK,
-          SMALL_POOL,
-          FULL_THREAD_POOL,
-          PINNING,
-          SECOND_CONNECTION,
-          BUSY_MACHINE,
-          SLOW_LOGGING ->
+      case ROW_LOCK, SMALL_POOL, FULL_THREAD_POOL, SECOND_CONNECTION, BUSY_MACHINE, SLOW_LOGGING ->
           List.of(0.5, 1.0);
       // Every purchase.
       case FUTURE, ASYNC -> List.of(0.5);

@@ -1,6 +1,5 @@
 package io.orcastrike.benchmarks.diagnosis;
 
-import static io.orcastrike.result.Finding.Kind.CARRIER_THREAD;
 import static io.orcastrike.result.Finding.Kind.CONNECTION_LEAK;
 import static io.orcastrike.result.Finding.Kind.CONNECTION_POOL;
 import static io.orcastrike.result.Finding.Kind.CPU;
@@ -84,7 +83,6 @@ enum Outcome {
       case EXCEPTIONS, COMPUTATION -> Set.of(CPU);
       case DOWNSTREAM -> Set.of(HTTP_CALL);
       case BACKOFF -> Set.of(SLEEP);
-      case PINNING -> Set.of(CARRIER_THREAD, HTTP_CALL);
       case FUTURE, ASYNC -> Set.of(THREAD_POOL, FUTURE);
       case BUSY_MACHINE -> Set.of(CPU_CONTENTION);
       case SLOW_LOGGING -> Set.of(LOGGING);

@@ -7,10 +7,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -57,7 +55,6 @@ public final class Faults {
   private final AtomicLong strikes = new AtomicLong();
   private final List<Object> accounts = List.of(new Object(), new Object());
   private final Lock lock = new ReentrantLock();
-  private final Map<Long, String> tokens = new ConcurrentHashMap<>(4096);
   private final Queue<long[][]> cache = new ConcurrentLinkedQueue<>();
   private final CompletableFuture<Boolean> onset = new CompletableFuture<>();
   private volatile long powers;
@@ -154,7 +151,6 @@ public final class Faults {
       case COMPUTATION -> repeat(slow(), () -> compute(1));
       case DOWNSTREAM -> partner.call("quote", slow());
       case BACKOFF -> retry();
-      case PINNING -> loadToken(number);
       case SECOND_CONNECTION -> transaction.executeWithoutResult(status -> approveAndRecord());
       case FUTURE -> repeat(occupying(1.3), () -> compute(1));
       case ASYNC -> partner.call("mail", occupying(1.3 * MAIL_THREADS));
@@ -322,16 +318,5 @@ public final class Faults {
       partner.call("status", Duration.ZERO);
       Thread.sleep(slow().multipliedBy(1L << attempt).dividedBy(7));
     }
-  }
-
-  /** The map calls the loader within a monitor, which pins a virtual thread before Java 24. */
-  private void loadToken(long customer) {
-    Duration time = occupying(1.3 * Runtime.getRuntime().availableProcessors());
-    tokens.computeIfAbsent(
-        customer,
-        key -> {
-          partner.call("token", time);
-          return "token " + key;
-        });
   }
 }
