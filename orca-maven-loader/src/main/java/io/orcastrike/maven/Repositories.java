@@ -51,6 +51,8 @@ final class Repositories implements AutoCloseable {
   private Repositories(Context context, boolean snapshots) {
     this.context = context;
     this.session = new DefaultRepositorySystemSession(context.repositorySystemSession());
+    session.setLocalRepositoryManager(
+        new SharedLocalRepository(session.getLocalRepositoryManager()));
     List<RemoteRepository> bare = new ArrayList<>(context.remoteRepositories());
     if (bare.stream().noneMatch(Repositories::isCentral)) {
       bare.add(ContextOverrides.CENTRAL);

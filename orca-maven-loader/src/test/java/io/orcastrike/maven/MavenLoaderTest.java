@@ -253,6 +253,30 @@ class MavenLoaderTest {
   }
 
   @Test
+  void resolvesWhatMavenDownloadedOfflineIfTheUrlIsTheSame() throws Exception {
+    machine.localRepository().deploy(shop());
+    Path pom = machine.localRepository().file("com.acme:shop:1.2", ".pom");
+    Files.writeString( // as Maven 3.10.3 records a download from Central
+        pom.resolveSibling("_remote.repositories"),
+        """
+        shop-1.2.jar>central-8fac3ebd6edbaca3c794783fa38088af0aa128e7=
+        shop-1.2.pom>central-8fac3ebd6edbaca3c794783fa38088af0aa128e7=
+        """);
+    Path defaults = Files.writeString(folder.resolve("defaults.xml"), "<settings/>");
+    MavenLoader.Builder offline =
+        machine
+            .loader()
+            .settings(defaults)
+            .localRepository(machine.localRepository().root())
+            .offline(true);
+
+    assertThat(offline.build().find("com.acme:shop:1.2").lock()).hasSize(1);
+    MavenLoader elsewhere = offline.repository("central", repository.url()).build();
+    assertThatThrownBy(() -> elsewhere.find("com.acme:shop:1.2"))
+        .hasMessageContaining("skipped (offline)");
+  }
+
+  @Test
   void resolvesLocallyInstalledArtifact() throws Exception {
     machine
         .localRepository()
