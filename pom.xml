@@ -646,7 +646,7 @@
                 </requireJavaVersion>
                 <requireMavenVersion>
                   <version>[3.10,)</version>
-                  <message>Orca needs Maven 3.10 or newer: type ./mvnw instead of mvn.</message>
+                  <message>Orca needs Maven 3.10 or newer: upgrade it, or build with ./mvnw.</message>
                 </requireMavenVersion>
               </rules>
             </configuration>

@@ -94,7 +94,7 @@ class HostileJmxTest {
     JMXAuthenticator counting =
         credentials -> {
           logins.incrementAndGet();
-          return null; // with a subject, JDK 21 fails to start a recording in this JVM
+          return null;
         };
     Map<String, ?> environment = Map.of(JMXConnectorServer.AUTHENTICATOR, counting);
     var beans = MBeanServerFactory.newMBeanServer();

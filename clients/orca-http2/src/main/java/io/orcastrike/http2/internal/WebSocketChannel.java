@@ -41,7 +41,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import javax.net.ssl.SSLException;
@@ -186,12 +185,8 @@ public final class WebSocketChannel {
       throws InterruptedException, ClosedChannelException {
     boolean fits = content.length < channel.bytesBeforeUnwritable();
     var write = channel.writeAndFlush(frame(isText, content));
-    if (!fits && !write.isDone()) {
-      CountDownLatch done = new CountDownLatch(1); // Netty's own wait would pin a virtual thread
-      write.addListener(any -> done.countDown());
-      if (!done.await(timeout.toNanos(), NANOSECONDS)) {
-        return false;
-      }
+    if (!fits && !write.await(timeout.toNanos(), NANOSECONDS)) {
+      return false;
     }
     if (write.cause() != null) {
       throw new ClosedChannelException();

@@ -25,8 +25,6 @@ import java.util.concurrent.TimeUnit;
 import jdk.net.ExtendedSocketOptions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /** How connections are kept, shared, limited, renewed and closed. */
 class ConnectionsTest {
@@ -60,7 +58,6 @@ class ConnectionsTest {
   }
 
   @Test
-  @DisabledOnOs(OS.WINDOWS) // where JDK 21 cannot set the times
   void sendsKeepAliveProbesAfterEachSilentMinute() throws Exception {
     try (wire;
         ScriptedServer server = new ScriptedServer(ScriptedServer.Line::serve)) {
