@@ -16,8 +16,10 @@ import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
+import io.orcastrike.core.internal.secret.SecretMask;
 import io.orcastrike.spi.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -115,7 +117,8 @@ public final class EngineWarmUp {
     RunPlan runPlan = RunPlan.of(plan.build(), overrides, EngineWarmUp.class.getClassLoader());
     HealthSampler health = new HealthSampler(clock.nanos());
     long t0 = clock.nanos();
-    MetricsRecorder recorder = new MetricsRecorder(t0, Set.of(), text -> text);
+    // Every request of the load passes a mask, so that code must be warm too.
+    MetricsRecorder recorder = new MetricsRecorder(t0, Set.of(), SecretMask.of(List.of()));
     DroneLoad load =
         new DroneLoad(runPlan, new Partition(0, 1), clock, Lease.endless(clock), t0, recorder);
     load.start();

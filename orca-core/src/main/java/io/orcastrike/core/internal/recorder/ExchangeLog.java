@@ -60,7 +60,8 @@ final class ExchangeLog {
 
   /** Tells whether there is a log. Call the other methods only if there is. */
   boolean isOn() {
-    return isAllowed && LOG.isTraceEnabled();
+    // In this order a warm-up takes the same branch as the load, so its compiled code stays valid.
+    return LOG.isTraceEnabled() && isAllowed;
   }
 
   /**
