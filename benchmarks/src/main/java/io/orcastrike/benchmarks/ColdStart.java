@@ -52,6 +52,9 @@ public final class ColdStart {
     String rate = arguments.length == 2 ? arguments[1] : "" + RATE;
     try (SlowTarget bytes = SlowTarget.ofBytes(TARGET);
         SlowTarget http = SlowTarget.ofRequests(TARGET)) {
+      // The targets have just started too. Their own first seconds are no part of the question.
+      FreshJvm.run(ColdStart.class, List.of(), "orca", "" + bytes.port(), rate);
+      FreshJvm.run(ColdStart.class, List.of(), "orca-http", "" + http.port(), rate);
       System.out.println("response in ms to a target of 5 ms, first five seconds of a JVM");
       System.out.printf("%-8s %-9s %8s %8s %8s %8s%n", "target", "", "p50", "p99", "max", "count");
       for (int round = 0; round < Programs.rounds(arguments); round++) {
