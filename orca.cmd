@@ -24,7 +24,7 @@ echo orca: building once with Maven (one to three minutes) ...>&2
 setlocal
 set "JAVA_HOME=%_jdk%"
 set "_maven=%_root%\mvnw.cmd"
-for %%m in (mvn.cmd mvn.exe) do if not "%%~$PATH:m"=="" set "_maven=%%~$PATH:m"
+for %%m in (mvn.cmd mvn.exe) do if not "%%~$PATH:m"=="" call :try_maven "%%~$PATH:m"
 call "%_maven%" -q -B -ntp -f "%_root%\pom.xml" -Dmaven.test.skip=true -pl distribution -am package >&2
 endlocal
 if exist "%_lib%\.built" goto start
@@ -39,6 +39,12 @@ rem The script "orca" explains these options.
 set "_flags=-XX:MetaspaceSize=128m -XX:-OmitStackTraceInFastThrow -Dsun.misc.unsafe.memory.access=allow"
 "%_jdk%\bin\java.exe" %_flags% %ORCA_JAVA_OPTS% -jar "%_jar%" %*
 exit /b %errorlevel%
+
+rem Sets _maven to the given program, unless that is older than Maven 3.10.
+:try_maven
+for /f "tokens=1-4 delims=. " %%a in ('call %1 -B -v') do if "%%a %%b %%c"=="Apache Maven 3" if %%d lss 10 exit /b
+set "_maven=%~1"
+exit /b
 
 rem Sets _jdk to the given directory if that has Java 25 or newer, unless one has been found.
 :try_jdk
