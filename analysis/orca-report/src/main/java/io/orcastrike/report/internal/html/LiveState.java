@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,13 +70,19 @@ public final class LiveState {
   /**
    * Turns the page into the report.
    *
-   * @param files the run's files, of which it names the pages
+   * @param files the run's files, of which it names the pages, and any history beside them
    */
   public void ended(RunOutcome whole, List<Path> files) {
+    List<Path> saved =
+        files.stream()
+            .filter(file -> file.toString().endsWith(".html"))
+            .flatMap(
+                page -> Stream.concat(Stream.of(page), ReportPage.historyBeside(page).stream()))
+            .toList();
     change(
         () -> {
           outcome = whole;
-          pages = files.stream().filter(file -> file.toString().endsWith(".html")).toList();
+          pages = saved;
         });
   }
 

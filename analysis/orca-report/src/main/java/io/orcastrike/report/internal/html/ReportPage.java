@@ -122,12 +122,18 @@ public final class ReportPage {
 
   /** Returns the page for a file. A run's own report links to any history beside it. */
   public String html(Path file) {
-    if (!file.endsWith(NAME) || !Files.isRegularFile(file.resolveSibling(HistoryPage.NAME))) {
+    if (historyBeside(file).isEmpty()) {
       return html();
     }
     HtmlWriter link = new HtmlWriter().begin("p", "id", "history");
     link.element("a", "History of this test, from build to build", "href", HistoryPage.NAME);
     return below(link.end()).html();
+  }
+
+  /** Returns the history that lies beside a run's own report; empty for any other file. */
+  static Optional<Path> historyBeside(Path file) {
+    Path history = file.resolveSibling(HistoryPage.NAME);
+    return Optional.of(history).filter(page -> file.endsWith(NAME) && Files.isRegularFile(page));
   }
 
   /** Returns the page. */

@@ -343,7 +343,7 @@ class LivePageInBrowserTest {
   }
 
   @Test
-  void saysWhereTheReportIs(@TempDir Path folder) {
+  void saysWhereTheReportAndTheHistoryAre(@TempDir Path folder) {
     Path out = folder.resolve("a&amp;b");
     ResultFiles files = ResultFiles.in(out).against(Baseline.in(folder.resolve("kept")));
     page.savedBy(files);
@@ -352,7 +352,8 @@ class LivePageInBrowserTest {
     page.concluded(files.conclude(REPORT, Deliveries.NONE));
 
     browser.await("document.getElementById('line').textContent.startsWith('The run has ended')");
-    assertThat(browser.text("#top dl")).isEqualTo("Saved as" + out.resolve("report.html"));
+    assertThat(browser.text("#top dl"))
+        .isEqualTo("Saved as" + out.resolve("report.html") + out.resolve("history.html"));
   }
 
   private void tell(int second) {
