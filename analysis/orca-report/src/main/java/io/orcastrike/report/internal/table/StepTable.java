@@ -192,7 +192,7 @@ public final class StepTable {
     if (rows.stream().anyMatch(row -> row.stats().kind() == Stats.Kind.UNNAMED)) {
       notes.add(
           "The row \"between requests\" counts iterations that failed in the test's code, or only"
-              + " waited.");
+              + " waited. The totals of this table count each as a request.");
     }
     if (rows.stream()
         .anyMatch(
