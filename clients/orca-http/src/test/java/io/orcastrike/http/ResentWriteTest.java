@@ -28,7 +28,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -109,10 +108,8 @@ class ResentWriteTest {
     assertThat(report.ledgers().getFirst().resent().orElseThrow()).isEqualTo(1);
   }
 
-  /** A server that stores at once and drops the connection looks like one that closed it idle. */
   @Test
-  @Tag("machine")
-  void allowsDuplicateOfPostResentAfterIdleConnectionClosed() throws Exception {
+  void storesAPostOnceAndFailsItIfTheServerDropsTheConnection() throws Exception {
     target.on(
         "/orders",
         exchange -> {
@@ -121,15 +118,12 @@ class ResentWriteTest {
           }
         });
     RunReport report =
-        run(
-            it -> {
-              it.pause(Duration.ofSeconds(1));
-              it.write(ORDERS, id -> http.user(it).step("order").rawQuery(id).post("/orders"));
-            });
+        run(it -> it.write(ORDERS, id -> http.user(it).step("order").rawQuery(id).post("/orders")));
 
-    assertThat(stored).hasSize(3).element(2).isEqualTo(stored.get(1));
-    assertThat(report).passed().counter("http retries").isEqualTo(1);
-    assertThat(report.ledgers().getFirst().resent().orElseThrow()).isEqualTo(1);
+    assertThat(stored).hasSize(2).doesNotHaveDuplicates();
+    assertThat(report.measured().failed()).isEqualTo(1);
+    assertThat(report.ledgers().getFirst().recovered().orElseThrow().ids())
+        .containsExactly(stored.getLast());
   }
 
   @Test
@@ -265,8 +259,9 @@ class ResentWriteTest {
     return bytes.toByteArray();
   }
 
+  /** A 401 says that the request was not carried out, so only a broken service stores it. */
   @Test
-  void allowsDuplicateOfPostResentAfter401() throws Exception {
+  void failsForDuplicateOfPostThatWasStoredAndAnsweredWith401() throws Exception {
     target.on("/token", exchange -> Target.answer(exchange, 200, "{\"access_token\": \"t\"}"));
     target.on("/orders", exchange -> Target.answer(exchange, store(exchange) == 2 ? 401 : 200, ""));
     AccessToken token = http.oauth(target.url() + "/token", "client", "secret").token();
@@ -278,7 +273,9 @@ class ResentWriteTest {
                     id -> http.user(it).step("order").bearer(token).rawQuery(id).post("/orders")));
 
     assertThat(stored).hasSize(3).element(2).isEqualTo(stored.get(1));
-    assertThat(report).passed().counter("http retries after 401").isEqualTo(1);
-    assertThat(report.ledgers().getFirst().resent().orElseThrow()).isEqualTo(1);
+    assertThat(report).counter("http retries after 401").isEqualTo(1);
+    assertThat(report)
+        .hasVerdict(Verdict.FAILED)
+        .hasReason("duplicated writes of \"orders\" was 1");
   }
 }

@@ -71,11 +71,7 @@ final class FrameServer implements AutoCloseable {
   private Void serve(Peer peer, int maxStreams, Script script) throws Exception {
     try (peer.socket) {
       peer.socket.setTcpNoDelay(true);
-      peer.in.skipNBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".length());
-      peer.send(
-          SETTINGS, 0, 0, ByteBuffer.allocate(6).putShort((short) 3).putInt(maxStreams).array());
-      peer.next(SETTINGS);
-      peer.send(SETTINGS, 1, 0, new byte[0]);
+      peer.exchangeSettings(maxStreams);
       script.run(peer);
       while (true) {
         peer.next();
@@ -116,6 +112,13 @@ final class FrameServer implements AutoCloseable {
       this.socket = socket;
       this.number = number;
       this.in = new DataInputStream(socket.getInputStream());
+    }
+
+    void exchangeSettings(int maxStreams) throws IOException {
+      in.skipNBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".length());
+      send(SETTINGS, 0, 0, ByteBuffer.allocate(6).putShort((short) 3).putInt(maxStreams).array());
+      next(SETTINGS);
+      send(SETTINGS, 1, 0, new byte[0]);
     }
 
     Frame next() throws IOException {

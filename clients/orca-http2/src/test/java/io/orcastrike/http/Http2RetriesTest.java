@@ -3,7 +3,6 @@ package io.orcastrike.http;
 import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.testkit.OrcaAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.LoadTest;
@@ -14,9 +13,7 @@ import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.http.FrameServer.Script;
 import io.orcastrike.result.RunReport;
-import java.io.IOException;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -49,25 +46,6 @@ class Http2RetriesTest {
 
     assertThat(report).passed().counter("http retries").isEqualTo(5);
     assertThat(report.warnings()).noneMatch(warning -> warning.contains("retried"));
-  }
-
-  @Test
-  @Tag("machine")
-  void resendsPostThatMeetsTheCloseOfAnIdleConnectionWithoutGoAway() throws Exception {
-    Script script =
-        peer -> {
-          peer.answer(peer.request().stream(), "connection " + peer.number);
-          peer.request();
-          peer.socket.close();
-        };
-    try (FrameServer server = new FrameServer(script);
-        Http http = server.client().sharedConnections(1).open()) {
-      http.unmeasured().post("/");
-      Thread.sleep(1_000);
-
-      assertThat(http.unmeasured().post("/").text()).isEqualTo("connection 1");
-      assertThatThrownBy(() -> http.unmeasured().post("/")).isInstanceOf(IOException.class);
-    }
   }
 
   /** Uses six connections. Each answers some requests, and ends at the next one. */

@@ -21,7 +21,7 @@ import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2Stream;
 import io.orcastrike.api.internal.ControlCharacters;
 import io.orcastrike.http.internal.wire.Http2Connector;
-import io.orcastrike.http.internal.wire.IdleClose;
+import io.orcastrike.http.internal.wire.IdleClock;
 import io.orcastrike.http.internal.wire.MalformedResponseException;
 import io.orcastrike.http2.internal.Inbox.Resend;
 import java.io.EOFException;
@@ -45,7 +45,7 @@ final class ClientHandler extends Http2ConnectionHandler {
 
   private final Http2Pool.Lease lease;
   private final Http2Connector connector;
-  private final IdleClose idleClose;
+  private final IdleClock idleClock;
   private final PropertyKey key = connection().newKey();
 
   /** Woken after a read, so that a head and its body cost one wake-up. */
@@ -54,7 +54,6 @@ final class ClientHandler extends Http2ConnectionHandler {
   private @Nullable ChannelHandlerContext context;
   private @Nullable IOException failure;
   private long reads;
-  private long lastResponseAt;
   private boolean hasSettings;
   private boolean hasAnswered;
   private boolean flushDue;
@@ -66,18 +65,18 @@ final class ClientHandler extends Http2ConnectionHandler {
       Http2Settings settings,
       Http2Pool.Lease lease,
       Http2Connector connector,
-      IdleClose idleClose) {
+      IdleClock idleClock) {
     super(decoder, encoder, settings, false, false);
     this.lease = lease;
     this.connector = connector;
-    this.idleClose = idleClose;
+    this.idleClock = idleClock;
     decoder.frameListener(new Frames());
     connection().addListener(new Streams());
   }
 
   static ClientHandler create(
-      Http2Pool.Lease lease, Http2Connector connector, IdleClose idleClose) {
-    return new Builder(lease, connector, idleClose).create();
+      Http2Pool.Lease lease, Http2Connector connector, IdleClock idleClock) {
+    return new Builder(lease, connector, idleClock).create();
   }
 
   @Override
@@ -128,8 +127,7 @@ final class ClientHandler extends Http2ConnectionHandler {
       state.stream = stream;
       state.readsBefore = reads;
       state.reused = hasAnswered;
-      state.sentAt = System.nanoTime();
-      state.idle = state.sentAt - lastResponseAt;
+      state.idle = connection().numActiveStreams() > 1 ? 0 : idleClock.restUntil(System.nanoTime());
       return stream;
     } catch (Http2Exception e) {
       close(state, new IOException(e.getMessage(), e), Resend.MISSED);
@@ -165,6 +163,7 @@ final class ClientHandler extends Http2ConnectionHandler {
 
   /** Sends GOAWAY if the socket takes it, and closes without waiting for open streams. */
   void disconnect() {
+    idleClock.stop();
     context().channel().close();
   }
 
@@ -300,6 +299,7 @@ final class ClientHandler extends Http2ConnectionHandler {
     @Override
     public void onGoAwayReceived(int lastStreamId, long code, ByteBuf debugData) {
       lastAccepted = lastStreamId;
+      idleClock.stop(); // a request that crosses a GOAWAY can be sent again
       lease.retire();
       if (serverFailed) {
         return; // the first error is the cause
@@ -325,9 +325,7 @@ final class ClientHandler extends Http2ConnectionHandler {
       } else {
         boolean isStale =
             state.reused && !serverFailed && !(failure instanceof MalformedResponseException);
-        boolean hasCrossed = idleClose.explains(state.idle, System.nanoTime() - state.sentAt);
-        Resend ifStale = hasCrossed ? Resend.IDLE_CLOSE : Resend.IF_IDEMPOTENT;
-        close(state, reason(), isStale ? ifStale : Resend.NEVER);
+        close(state, reason(), isStale ? Resend.IF_IDEMPOTENT : Resend.NEVER);
       }
     }
   }
@@ -357,8 +355,6 @@ final class ClientHandler extends Http2ConnectionHandler {
       long now = System.nanoTime();
       if (state.inbox().head() == null && isFinal(id, headers.status(), isLast)) {
         hasAnswered = true;
-        lastResponseAt = now;
-        idleClose.answeredIn(now - state.sentAt);
         state.inbox().receiveHead(headers, now);
       }
       if (isLast) {
@@ -370,10 +366,10 @@ final class ClientHandler extends Http2ConnectionHandler {
     /** Frees the stream first, so that the user's next request finds the connection idle. */
     private void end(StreamState state, long now) {
       Http2Stream stream = Objects.requireNonNull(state.stream);
+      idleClock.answeredAt(now);
       if (stream.state() == Http2Stream.State.HALF_CLOSED_LOCAL && state.close()) {
         lease.release();
       }
-      lastResponseAt = now;
       state.inbox().end(now);
     }
 
@@ -425,12 +421,12 @@ final class ClientHandler extends Http2ConnectionHandler {
       extends AbstractHttp2ConnectionHandlerBuilder<ClientHandler, Builder> {
     private final Http2Pool.Lease lease;
     private final Http2Connector connector;
-    private final IdleClose idleClose;
+    private final IdleClock idleClock;
 
-    Builder(Http2Pool.Lease lease, Http2Connector connector, IdleClose idleClose) {
+    Builder(Http2Pool.Lease lease, Http2Connector connector, IdleClock idleClock) {
       this.lease = lease;
       this.connector = connector;
-      this.idleClose = idleClose;
+      this.idleClock = idleClock;
     }
 
     ClientHandler create() {
@@ -450,7 +446,7 @@ final class ClientHandler extends Http2ConnectionHandler {
     @Override
     protected ClientHandler build(
         Http2ConnectionDecoder decoder, Http2ConnectionEncoder encoder, Http2Settings settings) {
-      return new ClientHandler(decoder, encoder, settings, lease, connector, idleClose);
+      return new ClientHandler(decoder, encoder, settings, lease, connector, idleClock);
     }
   }
 }

@@ -5,9 +5,12 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.orcastrike.http.internal.wire.Http2Connector;
+import io.orcastrike.http.internal.wire.IdleClock;
 import io.orcastrike.http2.internal.Inbox.Resend;
 import java.io.IOException;
+import java.util.OptionalLong;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +42,10 @@ final class Http2Connection {
     this.loop = loop;
   }
 
+  IdleClock idleClock() {
+    return transport.idleClock();
+  }
+
   void start() {
     if (!submit(this::register)) {
       abort();
@@ -48,12 +55,13 @@ final class Http2Connection {
   private void register() {
     try {
       Channel channel = new ReadToEndChannel(transport.channel());
-      ClientHandler made = ClientHandler.create(lease, connector, transport.idleClose());
+      ClientHandler made = ClientHandler.create(lease, connector, idleClock());
       if (transport.tls() != null) {
         channel.pipeline().addLast(new TlsHandler(transport.tls()));
       }
       channel.pipeline().addLast(made);
-      channel.closeFuture().addListener(closed -> abort());
+      channel.closeFuture().addListener(_ -> idleClock().closedAt(System.nanoTime()));
+      channel.closeFuture().addListener(_ -> abort());
       loop.register(channel).syncUninterruptibly(); // immediate, on the loop itself
       handler = made;
       // What arrived together with the handshake will not cause a read.
@@ -124,6 +132,22 @@ final class Http2Connection {
             handler.disconnect();
           }
         });
+  }
+
+  /** Closes an idle connection, now or after a trial. */
+  void setAside() {
+    OptionalLong trialEnd = idleClock().beginTrial();
+    if (trialEnd.isEmpty()) {
+      close();
+      return;
+    }
+    Runnable end =
+        () -> {
+          idleClock().endTrial();
+          close();
+        };
+    submit(
+        () -> loop.schedule(end, trialEnd.getAsLong() - System.nanoTime(), TimeUnit.NANOSECONDS));
   }
 
   private void lose(StreamState state) {

@@ -4,6 +4,7 @@ import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.orcastrike.http.internal.wire.ExchangePhase;
 import io.orcastrike.http.internal.wire.Http2Connector;
+import io.orcastrike.http.internal.wire.IdleClock;
 import io.orcastrike.http.internal.wire.PhaseTimings;
 import io.orcastrike.http.internal.wire.RequestBody;
 import io.orcastrike.http.internal.wire.ResponseHead;
@@ -192,9 +193,10 @@ final class Http2Exchange extends Blocked {
 
   /** Returns an exception that names the phase, the origin and the cause. */
   IOException failed(IOException cause) {
+    String detail = resend() == Resend.IF_IDEMPOTENT ? IdleClock.describe(stream.idle) : "";
     return cause instanceof Http2Connector.NotOfferedException
         ? connector.notOffered()
-        : part.failure(this, connector.origin(), timeouts, pool.isClosed(), cause, "");
+        : part.failure(this, connector.origin(), timeouts, pool.isClosed(), cause, detail);
   }
 
   private boolean isAborted() {

@@ -67,7 +67,7 @@ final class Http2Pool implements Connections.Pool {
     int refusals = 0;
     int misses = 0;
     while (true) {
-      Http2Exchange exchange = new Http2Exchange(this, take(timings), request, timings);
+      Http2Exchange exchange = new Http2Exchange(this, take(request, timings), request, timings);
       try {
         return exchange.run(body);
       } catch (IOException e) {
@@ -78,7 +78,6 @@ final class Http2Pool implements Connections.Pool {
               case REFUSED -> ++refusals <= MAX_REFUSALS;
               case MISSED, CUT_OFF -> ++misses <= MAX_MISSES;
               case IF_IDEMPOTENT -> request.isRepeatable() && refusals++ == 0;
-              case IDLE_CLOSE -> refusals++ == 0;
             };
         if (refusals > MAX_REFUSALS || misses > MAX_MISSES) {
           throw new IOException(
@@ -100,8 +99,9 @@ final class Http2Pool implements Connections.Pool {
   }
 
   /** Reserves a stream, on a new connection if necessary. */
-  private Http2Connection take(PhaseTimings timings) throws IOException, InterruptedException {
-    Claim claim = new Claim();
+  private Http2Connection take(WireRequest request, PhaseTimings timings)
+      throws IOException, InterruptedException {
+    Claim claim = new Claim(request.isRepeatable());
     boolean isQueued;
     synchronized (this) {
       isQueued = !closed && !(waiting.isEmpty() && grant(claim));
@@ -193,8 +193,7 @@ final class Http2Pool implements Connections.Pool {
   private boolean grant(Claim claim) {
     boolean spreads = connector.spreads() || !connector.settings().keepAlive();
     Lease lease = find(mayOpen() && spreads);
-    while (lease != null && lease.lifetime.isOver()) {
-      lease.stopLending();
+    while (lease != null && lease.retireIfUnfit(claim)) {
       lease = find(mayOpen() && spreads);
     }
     if (lease != null) {
@@ -248,10 +247,16 @@ final class Http2Pool implements Connections.Pool {
 
   /** A thread's request for a stream. */
   private static final class Claim extends Blocked {
+    private final boolean isRepeatable;
+
     /** Null if the thread may open a connection. */
     private @Nullable Lease lease;
 
     private volatile boolean granted;
+
+    private Claim(boolean isRepeatable) {
+      this.isRepeatable = isRepeatable;
+    }
   }
 
   /** The pool's account of a connection, which reports to it. */
@@ -265,6 +270,9 @@ final class Http2Pool implements Connections.Pool {
 
     private boolean hasSettings;
     private boolean retired;
+
+    /** Whether no response has come since it rested for nearly the server's idle timeout. */
+    private boolean mayBeClosing;
 
     private Lease(Http2Connector.Transport transport) {
       connection = new Http2Connection(this, connector, transport, loops.get());
@@ -297,6 +305,20 @@ final class Http2Pool implements Connections.Pool {
         stopLending();
         serveWaiting();
       }
+    }
+
+    /** Stops lending if the connection is too old, or too risky for the claim; false if neither. */
+    private boolean retireIfUnfit(Claim claim) {
+      mayBeClosing = (streams == 0 || mayBeClosing) && connection.idleClock().nearsTimeout();
+      boolean isRisky = mayBeClosing && !claim.isRepeatable;
+      if (!isRisky && !lifetime.isOver()) {
+        return false;
+      }
+      if (isRisky && streams == 0 && open.remove(this)) {
+        connection.setAside();
+      }
+      stopLending();
+      return true;
     }
 
     private void stopLending() {

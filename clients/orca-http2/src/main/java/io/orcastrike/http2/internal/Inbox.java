@@ -33,9 +33,7 @@ final class Inbox {
     /** As {@link #MISSED}, but the server ended the connection with an error. */
     CUT_OFF,
     /** A reused connection ended, and it may have been processed. */
-    IF_IDEMPOTENT,
-    /** It crossed the close of an idle connection, which came without a GOAWAY. */
-    IDLE_CLOSE
+    IF_IDEMPOTENT
   }
 
   /** Why a stream ended before its response did. */

@@ -16,10 +16,7 @@ final class StreamState {
   /** Whether the connection had carried a response when the head was sent. */
   boolean reused;
 
-  /** The {@link System#nanoTime} at which the head was sent. */
-  long sentAt;
-
-  /** The nanoseconds from the end of the connection's last response until then. */
+  /** The nanoseconds for which it had been without a stream then. Published by a failure. */
   long idle;
 
   private volatile boolean closed;

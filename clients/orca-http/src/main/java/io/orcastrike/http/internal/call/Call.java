@@ -82,7 +82,7 @@ public record Call(
           (login, unexpected) -> {
             long begin = System.nanoTime();
             renewal.run(login, unexpected);
-            network.resendAfter(System.nanoTime() - begin);
+            network.exclude(System.nanoTime() - begin);
           };
       exchange = new Authorization(exchange, this, session, first, untimed);
     }

@@ -43,7 +43,6 @@ public final class Network implements Exchange {
   private final @Nullable ClientIteration iteration;
 
   private long begin = System.nanoTime();
-  private boolean isResending;
 
   /** The trace header to add; null if the call is not traced or the test sets its own. */
   private @Nullable String trace;
@@ -60,10 +59,9 @@ public final class Network implements Exchange {
     this.iteration = session.isMeasured() ? ClientIteration.of(session.iteration()) : null;
   }
 
-  /** Reports that the next request repeats the first, after a login that does not count as time. */
-  public void resendAfter(long loginNanos) {
+  /** Leaves a login in the middle of the call out of the call's timeout. */
+  public void exclude(long loginNanos) {
     begin += loginNanos;
-    isResending = true;
   }
 
   @Override
@@ -111,10 +109,8 @@ public final class Network implements Exchange {
       session.client().count(Traffic.UNANSWERED, timings.unanswered());
     }
     if (iteration != null) {
-      int times = timings.deliveries() + (isResending ? 1 : 0);
-      iteration.sent(hop.isSafe(), times, id -> mayContain(sent, id));
+      iteration.sent(hop.isSafe(), timings.deliveries(), id -> mayContain(sent, id));
     }
-    isResending = false;
   }
 
   private static boolean mayContain(WireRequest request, String id) {

@@ -30,6 +30,7 @@ public final class PolledSocket implements ClientSocket {
   private @Nullable ByteBuffer readBuffer;
   private int bytesRead;
   private long readAt;
+  private volatile long unawaitedAt = System.nanoTime();
   private @Nullable IOException failure;
 
   /** Whether a request was just sent, so no response is expected yet. */
@@ -73,6 +74,14 @@ public final class PolledSocket implements ClientSocket {
     return readAt;
   }
 
+  /**
+   * Returns the {@link System#nanoTime} at which the poller last saw data or a close that no thread
+   * waited for; if it never did, the time at which it took over.
+   */
+  public long unawaitedAt() {
+    return unawaitedAt;
+  }
+
   @Override
   public void write(byte[] bytes, int from, int length) throws IOException {
     int end = from + length;
@@ -112,6 +121,7 @@ public final class PolledSocket implements ClientSocket {
   void serve(SelectionKey ready) {
     int operations = ready.readyOps();
     if ((operations & awaitedOperation) == 0) {
+      unawaitedAt = System.nanoTime();
       stopWatching(ready, operations);
       return;
     }

@@ -184,7 +184,7 @@ final class ConnectionOpener {
     }
     long connected = System.nanoTime();
     timings.connect(connected - begin);
-    connection.idleClose().answeredIn(connected - attempt);
+    connection.idleClock().connectedIn(connected - attempt);
     if (pool.origin().secure()) {
       part = ExchangePhase.TLS;
       connection.dueIn(part, connected);

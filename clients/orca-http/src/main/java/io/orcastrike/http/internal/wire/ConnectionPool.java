@@ -27,6 +27,7 @@ final class ConnectionPool implements Connections.Pool {
   private final @Nullable HttpProxy proxy;
   private final TimeoutWatcher watcher;
   private final WireClient client;
+  private final IdleTimeout idleTimeout;
   private final TlsSessions sessions;
   private final String keyAlias;
   private final ReentrantLock lock = new ReentrantLock();
@@ -47,6 +48,7 @@ final class ConnectionPool implements Connections.Pool {
     this.proxy = settings.proxyFor(origin);
     this.watcher = client.watcher();
     this.client = client;
+    this.idleTimeout = client.idleTimeout(origin);
     this.sessions = new TlsSessions(settings.tls().sessions());
     this.keyAlias = keyAlias;
     this.idleConnections = new ArrayDeque<>(Math.min(limit, ROOM));
@@ -67,6 +69,10 @@ final class ConnectionPool implements Connections.Pool {
 
   WireClient client() {
     return client;
+  }
+
+  IdleTimeout idleTimeout() {
+    return idleTimeout;
   }
 
   /** Returns the TLS engine for a new connection, which offers these protocols by ALPN. */
@@ -139,7 +145,14 @@ final class ConnectionPool implements Connections.Pool {
       taken.close();
       return reopen(taken, timings);
     }
-    return taken.isAlive(!request.isRepeatable()) ? taken : reopen(taken, timings);
+    if (!taken.isAlive(!request.isRepeatable())) {
+      return reopen(taken, timings);
+    }
+    if (!request.isRepeatable() && taken.idleClock().nearsTimeout()) {
+      taken.setAside();
+      return open(timings);
+    }
+    return taken;
   }
 
   /** Replaces an unusable connection with a new one. */

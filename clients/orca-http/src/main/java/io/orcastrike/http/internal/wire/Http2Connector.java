@@ -85,11 +85,11 @@ public final class Http2Connector {
    *
    * @param tls the established session; null for cleartext
    * @param unread cleartext that was already read from the channel
-   * @param idleClose knows how long the connect took
+   * @param idleClock knows how long the connect took
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   public record Transport(
-      SocketChannel channel, @Nullable TlsSocket tls, byte[] unread, IdleClose idleClose) {
+      SocketChannel channel, @Nullable TlsSocket tls, byte[] unread, IdleClock idleClock) {
     /** Closes the channel and frees the session. */
     public void release() {
       try (channel) {

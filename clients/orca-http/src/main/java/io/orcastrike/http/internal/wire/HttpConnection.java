@@ -16,6 +16,7 @@ import java.nio.channels.UnsupportedAddressTypeException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +28,9 @@ final class HttpConnection extends Expirable {
   private final ConnectionPool pool;
   private final SocketChannel channel = SocketChannel.open();
   private final Lifetime lifetime;
-  private final IdleClose idleClose = new IdleClose();
+  private final IdleClock idleClock;
   private volatile ClientSocket socket;
+  private @Nullable PolledSocket polled;
   private ReceiveBuffer input;
   private Timeouts timeouts;
   private boolean fresh = true;
@@ -37,6 +39,7 @@ final class HttpConnection extends Expirable {
     this.pool = pool;
     this.timeouts = pool.settings().timeouts();
     this.lifetime = new Lifetime(pool.settings().lifetime());
+    this.idleClock = new IdleClock(pool.idleTimeout());
     this.socket = new PlainSocket(channel);
     this.input = input(socket);
   }
@@ -61,8 +64,8 @@ final class HttpConnection extends Expirable {
     return lifetime;
   }
 
-  IdleClose idleClose() {
-    return idleClose;
+  IdleClock idleClock() {
+    return idleClock;
   }
 
   /** Tells whether nothing was sent on it before. */
@@ -131,7 +134,7 @@ final class HttpConnection extends Expirable {
   Http2Connector.Transport transport() {
     byte[] unread = Arrays.copyOfRange(input.bytes(), input.from(), input.to());
     return new Http2Connector.Transport(
-        channel, socket instanceof TlsSocket tls ? tls : null, unread, idleClose);
+        channel, socket instanceof TlsSocket tls ? tls : null, unread, idleClock);
   }
 
   /** Hands the connection over after an upgrade. Its pool and timeouts no longer apply. */
@@ -162,16 +165,52 @@ final class HttpConnection extends Expirable {
   }
 
   /**
-   * Tells whether the connection still appears usable.
+   * Tells whether the connection still appears usable. If not, the origin's idle timeout is learned
+   * from it.
    *
    * @param forceProbe whether to check even if it was just used
    */
   boolean isAlive(boolean forceProbe) {
+    boolean isQuiet;
     try {
-      return socket.isQuiet(forceProbe || System.nanoTime() - input.filledAt() >= REST);
+      isQuiet = socket.isQuiet(forceProbe || System.nanoTime() - input.filledAt() >= REST);
     } catch (IOException e) {
-      return false;
+      isQuiet = false;
     }
+    if (!isQuiet) {
+      // An earlier event may belong to the last response. The close then came by now at the latest.
+      long seen = polled == null ? input.filledAt() : polled.unawaitedAt();
+      idleClock.closedAt(idleClock.restedAt(seen) ? seen : System.nanoTime());
+    }
+    return isQuiet;
+  }
+
+  /** Takes an idle connection out of its pool, and closes it now or after a trial. */
+  void setAside() {
+    OptionalLong trialEnd = idleClock.beginTrial();
+    if (trialEnd.isEmpty()) {
+      close();
+      pool.forget(this);
+      return;
+    }
+    pool.detach(this); // the trial may outlast the pool's user
+    pool.client().watcher().add(this);
+    dueAt(trialEnd.getAsLong());
+    Thread.ofVirtual().name("orca-http idle connection").start(this::awaitClose);
+  }
+
+  private void awaitClose() {
+    try {
+      input.fill();
+    } catch (IOException e) {
+      // a reset is a close too
+    }
+    if (isOverdue()) {
+      idleClock.endTrial();
+    } else {
+      idleClock.closedAt(System.nanoTime());
+    }
+    pool.forget(this);
   }
 
   /** Gives it back after an exchange, and closes it unless it can be used again. */
@@ -221,13 +260,15 @@ final class HttpConnection extends Expirable {
   /** Prepares for reuse. Hands the connection to a poller, if one is available. */
   private void keep() throws IOException {
     input.rest();
+    idleClock.answeredAt(input.filledAt());
     if (!fresh) {
       return;
     }
     fresh = false;
     Poller poller = pool.client().nextPoller();
     if (poller != null) {
-      socket = socket.over(new PolledSocket(channel, poller));
+      polled = new PolledSocket(channel, poller);
+      socket = socket.over(polled);
       input.readFrom(socket);
     }
   }

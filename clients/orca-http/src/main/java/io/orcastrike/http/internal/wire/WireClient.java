@@ -11,10 +11,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by many threads.
  */
 public final class WireClient implements AutoCloseable {
-  private static final int MAX_HTTP1_ONLY = 10_000;
+  /** How many origins the client remembers something about. */
+  private static final int MAX_ORIGINS = 10_000;
 
   private final WireSettings settings;
   private final Consumer<Origin> permission;
@@ -39,6 +42,7 @@ public final class WireClient implements AutoCloseable {
   /** The origins that turned out not to speak HTTP/2. */
   private final Set<Origin> http1Only = ConcurrentHashMap.newKeySet();
 
+  private final Map<Origin, IdleTimeout> idleTimeouts = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
   /**
@@ -108,7 +112,11 @@ public final class WireClient implements AutoCloseable {
 
   /** Returns how many HTTP/1.1 connections are open, or are being opened. */
   public int openConnections() {
-    return (int) watcher.all().filter(HttpConnection.class::isInstance).count();
+    return (int) http1Connections().count();
+  }
+
+  private Stream<HttpConnection> http1Connections() {
+    return watcher.all().filter(HttpConnection.class::isInstance).map(HttpConnection.class::cast);
   }
 
   /** Closes all connections and ends the threads. Waiting or reading threads get an exception. */
@@ -116,6 +124,7 @@ public final class WireClient implements AutoCloseable {
   public void close() {
     closed = true;
     owners.forEach(Connections::close);
+    http1Connections().forEach(HttpConnection::end); // those on trial have no pool
     resolver.close();
     watcher.close();
     pollers.close();
@@ -149,6 +158,13 @@ public final class WireClient implements AutoCloseable {
     return watcher;
   }
 
+  IdleTimeout idleTimeout(Origin origin) {
+    if (idleTimeouts.size() >= MAX_ORIGINS) {
+      idleTimeouts.clear(); // they are learned again
+    }
+    return idleTimeouts.computeIfAbsent(origin, _ -> new IdleTimeout());
+  }
+
   @Nullable Poller nextPoller() throws IOException {
     return pollers.next();
   }
@@ -176,7 +192,7 @@ public final class WireClient implements AutoCloseable {
   }
 
   private void fallBack(Origin origin) {
-    if (http1Only.size() >= MAX_HTTP1_ONLY) {
+    if (http1Only.size() >= MAX_ORIGINS) {
       http1Only.clear(); // they are found out again
     }
     if (http2 != null && http1Only.add(origin)) {

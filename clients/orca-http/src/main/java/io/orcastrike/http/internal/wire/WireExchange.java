@@ -14,6 +14,10 @@ final class WireExchange {
   private HeadParser parser = new HeadParser();
   private int interims;
   private boolean complete;
+
+  /** Whether the body could not be produced, which is no fault of the connection. */
+  private boolean hasOwnFault;
+
   private ExchangePhase part = ExchangePhase.SENDING;
 
   WireExchange(HttpConnection connection, WireRequest request, PhaseTimings timings) {
@@ -30,7 +34,6 @@ final class WireExchange {
   WireResponse run() throws IOException {
     connection.beginCall(timings);
     long begin = System.nanoTime();
-    long idle = begin - connection.input().filledAt();
     boolean kept = false;
     try {
       WireResponse reply =
@@ -38,11 +41,16 @@ final class WireExchange {
       kept = true;
       return reply;
     } catch (IOException e) {
-      if (shouldRetry(idle, begin)) {
-        kept = true;
-        throw new UnansweredException(e);
+      if (!isUnanswered()) {
+        throw connection.failed(part, e);
       }
-      throw connection.failed(part, e);
+      IdleClock clock = connection.idleClock();
+      clock.closedAt(System.nanoTime());
+      if (!request.isRepeatable()) {
+        throw connection.failed(part, e, IdleClock.describe(clock.restUntil(begin)));
+      }
+      kept = true;
+      throw new UnansweredException(e);
     } finally {
       if (!kept) {
         connection.done(false);
@@ -87,6 +95,7 @@ final class WireExchange {
       output.finish();
     } catch (IOException e) {
       if (!output.isStopped() || connection.isAborted()) {
+        hasOwnFault = !output.isStopped();
         throw e;
       }
       stopped = e;
@@ -121,9 +130,11 @@ final class WireExchange {
     connection.notDue();
     checkLength(parser.length());
     timings.firstByte(Math.max(input.filledAt() - sent, 0));
-    connection.idleClose().answeredIn(timings.firstByte());
     ResponseHead head = parser.head(input.bytes(), input.from());
     input.skip(parser.length());
+    if (connection.isFresh()) {
+      connection.idleClock().read(head);
+    }
     if (parser.status() == 101) {
       return new WireResponse(101, head, false, new Switched(connection), connection.origin());
     }
@@ -161,18 +172,12 @@ final class WireExchange {
     }
   }
 
-  /**
-   * Tells whether to retry. The target may have closed a reused connection while the request was in
-   * transit.
-   */
-  private boolean shouldRetry(long idle, long begin) {
-    ReceiveBuffer input = connection.input();
-    long waited = (input.isAtEnd() ? input.filledAt() : System.nanoTime()) - begin;
+  /** Tells whether the target closed a reused connection before the first byte of a response. */
+  private boolean isUnanswered() {
     return !connection.isFresh()
-        && input.buffered() == 0
+        && connection.input().buffered() == 0
         && interims == 0
-        && (request.isRepeatable()
-            || (request.hasRepeatableBody() && connection.idleClose().explains(idle, waited)))
+        && !hasOwnFault
         && !connection.isAborted();
   }
 

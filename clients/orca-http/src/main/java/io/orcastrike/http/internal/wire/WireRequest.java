@@ -138,14 +138,10 @@ public final class WireRequest {
   /** Tells whether the request is idempotent and can be resent. */
   public boolean isRepeatable() {
     return switch (method) {
-      case "GET", "HEAD", "OPTIONS", "TRACE", "PUT", "DELETE" -> hasRepeatableBody();
+      case "GET", "HEAD", "OPTIONS", "TRACE", "PUT", "DELETE" ->
+          body == null || body.isRepeatable();
       default -> false;
     };
-  }
-
-  /** Tells whether the body, if there is one, can be written again. */
-  boolean hasRepeatableBody() {
-    return body == null || body.isRepeatable();
   }
 
   /** Returns the HTTP/1.1 head, up to and including the empty line. The array must not change. */
