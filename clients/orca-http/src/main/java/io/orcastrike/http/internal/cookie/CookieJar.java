@@ -24,7 +24,7 @@ public final class CookieJar {
   /** Above this limit, a cookie is evicted. */
   static final int MAX_COOKIES = 200;
 
-  /** Longer ones are not kept, as in browsers. */
+  /** The limit for a name and its value together (RFC 6265bis), and for a path. */
   static final int MAX_LENGTH = 4_096;
 
   private final InstantSource time;

@@ -47,7 +47,7 @@ final class CookieParser {
       attribute(
           Cookie.lower(attribute[0].strip()), attribute.length < 2 ? "" : attribute[1].strip());
     }
-    String fault = fault(field, name, value);
+    String fault = fault(name, value);
     if (fault != null) {
       notes.accept("cookie " + HeaderField.quoted(name) + " dropped: " + fault);
       return Optional.empty();
@@ -82,10 +82,12 @@ final class CookieParser {
   /**
    * Returns why a browser would drop the cookie, or null. The prefixes are those of RFC 6265bis.
    */
-  private @Nullable String fault(String field, String name, String value) {
-    if (Math.max(field.length(), path.length())
-        > CookieJar.MAX_LENGTH) { // it may be the request's path
-      return "it is longer than 4,096 characters";
+  private @Nullable String fault(String name, String value) {
+    if (name.length() + value.length() > CookieJar.MAX_LENGTH) { // a character is a byte here
+      return "its name and value exceed 4,096 bytes";
+    }
+    if (path.length() > CookieJar.MAX_LENGTH) { // it may be the request's path
+      return "its path exceeds 4,096 bytes";
     }
     if (name.isEmpty() || !isSendable(name) || !isSendable(value)) {
       return "it has no name, or has control characters";

@@ -44,6 +44,16 @@ class CookieJarTest {
   }
 
   @Test
+  void countsOnlyTheNameAndTheValueTowardsTheLimit() {
+    String attributes = "; Max-Age=600; Path=/; HTTPOnly; SameSite=Lax";
+    String largest = "fits=" + "a".repeat(4_092);
+
+    set(largest + attributes, "over=" + "a".repeat(4_093) + attributes);
+
+    assertThat(header("/")).isEqualTo(largest);
+  }
+
+  @Test
   void ignoresCookieWhoseDefaultPathIsTooLong() {
     jar.store(
         RequestAddress.of(SHOP + "/a".repeat(CookieJar.MAX_LENGTH)), List.of("a=1"), notes::add);
@@ -156,7 +166,7 @@ class CookieJarTest {
 
     assertThat(notes)
         .containsExactly(
-            "cookie \"a\" dropped: it is longer than 4,096 characters",
+            "cookie \"a\" dropped: its name and value exceed 4,096 bytes",
             "cookie \"\" dropped: it has no name, or has control characters",
             "cookie \"c\" dropped: its Domain does not include www.shop.example",
             "cookie \"__Host-d\" dropped: its prefix requires Secure, Path=/ and no Domain",
