@@ -58,7 +58,8 @@ public final class Feeder<T> {
    * Returns the rows of a CSV resource on the test's class path, such as {@code "users.csv"}.
    * Fields are separated by commas, unless the header has only semicolons, only tabs or only
    * vertical bars. Blank lines are skipped, as are lines of several empty fields, quoted or not.
-   * Spaces around a value are kept, unless the header has spaces around a name.
+   * Spaces around a value are kept, unless the header has spaces around a name. A file is refused
+   * if a row repeats a header of two or more names, as in joined files.
    */
   public static Feeder<Row> csv(String resource) {
     return csv(resource, ',');

@@ -147,10 +147,18 @@ final class CsvRows {
         }
         if (record.values != null) {
           header(List.copyOf(record.values), begin);
+          // A single name, such as "word", may well be a value too.
+          record.header =
+              names.stream().filter(name -> !name.isEmpty()).count() > 1 ? names : List.of();
           record.values = null;
         } else if (text.bytes[begin] == (byte) 0xEF && text.excerpt(begin, 3).equals("\uFEFF")) {
           throw text.fault(
               begin, "a byte order mark, as in joined files; remove it, and any second header");
+        } else if (record.count == names.size() && record.repeatsHeader) {
+          throw text.fault(
+              begin,
+              "the header is repeated, as in joined files; remove this line, or rename a column if"
+                  + " it is data");
         } else if (record.count == names.size()) {
           rows.addRowAt(begin);
         } else {
@@ -213,6 +221,8 @@ final class CsvRows {
     long line;
     int count;
     boolean isEmpty;
+    List<String> header = List.of();
+    boolean repeatsHeader;
     private boolean isOneQuotedField;
 
     Fields(boolean keepsValues) {
@@ -223,6 +233,7 @@ final class CsvRows {
     protected void handleBegin(long startingLine) {
       line = startingLine;
       isEmpty = true;
+      repeatsHeader = true;
       isOneQuotedField = false;
       if (values != null) {
         values.clear();
@@ -237,10 +248,29 @@ final class CsvRows {
       for (int i = offset; isEmpty && i < offset + length; i++) {
         isEmpty = chars[i] == ' ';
       }
+      repeatsHeader =
+          repeatsHeader && index < header.size() && is(header.get(index), chars, offset, length);
       if (values != null) {
         String value = new String(chars, offset, length);
         values.add(isPadded && !isQuoted ? value.strip() : value);
       }
+    }
+
+    /** Tells whether a field is a name, apart from any spaces around it. */
+    private static boolean is(String name, char[] chars, int offset, int length) {
+      int from = offset;
+      int to = offset + length;
+      while (from < to && chars[from] == ' ') {
+        from++;
+      }
+      while (from < to && chars[to - 1] == ' ') {
+        to--;
+      }
+      boolean isEqual = to - from == name.length();
+      for (int i = 0; isEqual && i < name.length(); i++) {
+        isEqual = chars[from + i] == name.charAt(i);
+      }
+      return isEqual;
     }
 
     @Override

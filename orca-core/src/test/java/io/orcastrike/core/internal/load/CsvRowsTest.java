@@ -202,6 +202,24 @@ class CsvRowsTest {
   }
 
   @Test
+  void rejectsARowThatRepeatsTheHeader() {
+    for (String header : List.of("user,password", "user, password", "\"user\",\"password\"")) {
+      for (String repeated : List.of(header, "user,password")) {
+        assertThatIllegalArgumentException()
+            .isThrownBy(() -> read(header + "\nann,a1\nbob,b2\n" + repeated + "\ncy,c3"))
+            .withMessageStartingWith("users.csv, line 4: the header is repeated");
+      }
+    }
+  }
+
+  @Test
+  void keepsRowsThatOnlyResembleTheHeader() {
+    assertThat(read("user,password\nuser,secret\nann,password\npassword,user\nTotal,3")).hasSize(4);
+    assertThat(read("word\nword")).containsExactly(row("word", "word"));
+    assertThat(read("word,\nword,")).containsExactly(row("word", "word"));
+  }
+
+  @Test
   void matchesANameDespiteANoBreakSpace() {
     assertThat(read("id\u00a0,b\n1,2").getFirst().text("id")).isEqualTo("1");
   }
