@@ -69,7 +69,7 @@ record CallChecks(
             .anyMatch(this::expectsRedirect)
         || Stream.concat(requirements.stream(), checks.stream())
             .filter(BuiltInCheck::isRedirectedTo)
-            .anyMatch(each -> each.passes(new Response(reply, codec, null)));
+            .anyMatch(each -> each.passes(new Response(reply, codec)));
   }
 
   private static boolean hasStatus(List<HttpCheck> all, int status) {
@@ -79,7 +79,7 @@ record CallChecks(
   @Override
   public void require(Reply reply, Counter counter) throws IOException {
     if (!accepts(reply.status())) {
-      throw new HttpStatusException(new Response(reply, codec, null), client);
+      throw new HttpStatusException(new Response(reply, codec), client);
     }
     if (reply.body() != null && reply.body().isSuspect()) {
       reply.decode();
@@ -105,13 +105,13 @@ record CallChecks(
   }
 
   private boolean count(HttpCheck check, Reply reply, Counter counter) {
-    boolean passed = check.passes(new Response(reply, codec, null));
+    boolean passed = check.passes(new Response(reply, codec));
     counter.count(nameOf(check), passed, () -> passed ? "" : found(check, reply));
     return passed;
   }
 
   private String found(HttpCheck check, Reply reply) {
-    return reply.quoteOr(check.found(new Response(reply, codec, null)), "");
+    return reply.quoteOr(check.found(new Response(reply, codec)), "");
   }
 
   /** Tells a check apart from the others of its kind, in this step and in other steps. */

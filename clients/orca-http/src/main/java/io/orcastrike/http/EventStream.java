@@ -8,12 +8,14 @@ import io.orcastrike.api.internal.WaitTimes;
 import io.orcastrike.api.internal.conversation.ConversationState;
 import io.orcastrike.api.internal.conversation.MessageBuffer.Message;
 import io.orcastrike.http.internal.call.Call;
+import io.orcastrike.http.internal.encoding.BodyReadings;
 import io.orcastrike.http.internal.json.Json;
 import io.orcastrike.http.internal.session.Session;
 import io.orcastrike.http.internal.sse.EventSource;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.NoSuchElementException;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +53,7 @@ import org.jspecify.annotations.Nullable;
 public final class EventStream implements Conversation<EventStream.Event> {
   private final EventSource<Event> source;
   private final JsonCodec codec;
+  private final Session session;
 
   /**
    * A server-sent event, whose data can be read as JSON.
@@ -64,8 +67,15 @@ public final class EventStream implements Conversation<EventStream.Event> {
     private final long begin;
     private final long arrival;
 
-    Event(String type, String data, String id, long begin, long arrival, JsonCodec codec) {
-      super(codec);
+    Event(
+        String type,
+        String data,
+        String id,
+        long begin,
+        long arrival,
+        JsonCodec codec,
+        JoinedOptionals optionals) {
+      super(codec, UnaryOperator.identity(), new BodyReadings(), optionals);
       this.type = type;
       this.data = data;
       this.id = id;
@@ -118,8 +128,10 @@ public final class EventStream implements Conversation<EventStream.Event> {
         new EventSource<>(
             call,
             session,
-            (type, data, id, begin, arrival) -> new Event(type, data, id, begin, arrival, codec));
+            (type, data, id, begin, arrival) ->
+                new Event(type, data, id, begin, arrival, codec, JoinedOptionals.of(session)));
     this.codec = codec;
+    this.session = session;
   }
 
   /** Sends the call, and returns without a response after the given time, if there is one. */
@@ -201,7 +213,7 @@ public final class EventStream implements Conversation<EventStream.Event> {
    * @throws IllegalStateException if {@linkplain HttpCall#lateHeaders the headers} are yet to come
    */
   public Response response() {
-    return new Response(source.response(), codec, null);
+    return new Response(source.response(), codec, JoinedOptionals.of(session), null);
   }
 
   /**

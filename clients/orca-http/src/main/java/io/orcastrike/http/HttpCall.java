@@ -39,6 +39,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -58,6 +59,7 @@ public final class HttpCall {
   private final CallDefaults defaults;
   private final @Nullable String step;
   private final BuiltCall built;
+  private final JoinedOptionals optionals;
   private List<HeaderField> headers = List.of();
   private List<TokenUse> tokens = List.of();
   private @Nullable StringBuilder query;
@@ -86,6 +88,7 @@ public final class HttpCall {
         session.isMeasured()
             ? ClientIteration.of(session.iteration()).built(step == null ? "" : step)
             : () -> {};
+    this.optionals = JoinedOptionals.of(session);
     this.timeouts = session.settings().wire().timeouts();
     this.redirects = session.settings().redirects();
     this.continues = defaults.continues();
@@ -151,7 +154,8 @@ public final class HttpCall {
    * #bearer(AccessToken)}. It is left out of the {@code Referer}, and a redirect that would take it
    * to another origin fails the call.
    *
-   * @throws IllegalArgumentException if the value is null, an empty {@code Optional} or a map
+   * @throws IllegalArgumentException if the value is null, an empty {@code Optional}, a map, or a
+   *     string to which an {@code Optional} from a response of this iteration was joined
    * @throws UsageException if its type has no text of its own, as an array, a row or a response
    */
   public HttpCall query(String name, Object value) {
@@ -160,6 +164,7 @@ public final class HttpCall {
       return this;
     }
     for (String text : ValueText.each(value, name)) {
+      optionals.refuseIn(text, name);
       query = query == null || query.isEmpty() ? new StringBuilder() : query.append('&');
       PercentEncoding.append(query, name);
       PercentEncoding.append(query.append('='), text);
@@ -172,6 +177,7 @@ public final class HttpCall {
    * Only spaces, {@code #}, control and non-ASCII characters are percent-encoded, as UTF-8.
    */
   public HttpCall rawQuery(String encoded) {
+    optionals.refuseIn(encoded, "query");
     query = query == null || query.isEmpty() ? new StringBuilder() : query.append('&');
     PercentEncoding.appendRaw(query, encoded);
     return this;
@@ -179,12 +185,17 @@ public final class HttpCall {
 
   /** Sends a form, given as alternating names and values. Values are taken as by {@link #query}. */
   public HttpCall form(Object... namesAndValues) {
-    return body(FormEncoding.of(namesAndValues), FormEncoding.TYPE);
+    return formBody(FormEncoding.of(namesAndValues));
   }
 
   /** Sends a form. Values are taken as by {@link #query}. */
   public HttpCall form(Map<String, ?> fields) {
-    return body(FormEncoding.of(fields), FormEncoding.TYPE);
+    return formBody(FormEncoding.of(fields));
+  }
+
+  private HttpCall formBody(byte[] form) {
+    optionals.refuseInForm(form);
+    return body(form, FormEncoding.TYPE);
   }
 
   /** Adds a Basic authentication header, which is not forwarded to other origins. */
@@ -220,14 +231,18 @@ public final class HttpCall {
   }
 
   /**
-   * Sends a string that is already JSON, as it is.
+   * Sends a string that is already JSON, as it is. The {@code Content-Type} is that of the call, or
+   * else a JSON type of the user or the client, such as {@code application/vnd.api+json}, or else
+   * {@code application/json}.
    *
+   * @throws IllegalArgumentException if an {@code Optional} from a response of this iteration was
+   *     joined to it
    * @throws UsageException if it has a {@code %s} or {@code %d} outside of quotes, whose value is
    *     missing
    */
   public HttpCall json(String text) {
     session.client().templates().requireNoPlaceholder(text);
-    return body(text.getBytes(UTF_8), JSON);
+    return jsonBody(text.getBytes(UTF_8));
   }
 
   /**
@@ -242,7 +257,7 @@ public final class HttpCall {
    *     numbered, as in {@code %1$s}
    */
   public HttpCall json(String template, @Nullable Object... values) {
-    return body(session.client().templates().fill(template, values, defaults.json()::write), JSON);
+    return jsonBody(session.client().templates().fill(template, values, defaults.json()::write));
   }
 
   /**
@@ -255,7 +270,21 @@ public final class HttpCall {
   public HttpCall json(Object value) {
     return value instanceof CharSequence text
         ? json(text.toString())
-        : body(Json.of(value, defaults.json()::write), JSON);
+        : jsonBody(Json.of(value, defaults.json()::write));
+  }
+
+  private HttpCall jsonBody(byte[] json) {
+    optionals.refuseInJson(json);
+    String type = session.headers().first("Content-Type");
+    return body(json, type != null && isJson(type) ? type : JSON);
+  }
+
+  /**
+   * Also accepts types such as {@code application/x-ndjson} and {@code application/x-amz-json-1.1}.
+   */
+  private static boolean isJson(String type) {
+    int at = type.toLowerCase(Locale.ROOT).indexOf("json");
+    return at >= 0 && type.lastIndexOf(';', at) < 0;
   }
 
   /**
@@ -263,6 +292,9 @@ public final class HttpCall {
    * such as {@code multipart/related}, Orca sets the boundary in it.
    */
   public HttpCall multipart(Part... parts) {
+    for (Part part : parts) {
+      part.texts().forEach(text -> optionals.refuseIn(text, part.name()));
+    }
     boundary = "orca-" + UUID.randomUUID();
     return body(
         Part.multipart(boundary, List.of(parts), session.client().files()), "multipart/form-data");
@@ -482,7 +514,16 @@ public final class HttpCall {
   public Response send(String method, String path, Object... values)
       throws IOException, InterruptedException {
     Route route = session.client().route(method, path);
-    return run(route, route.target(values));
+    return run(route, target(route, values));
+  }
+
+  private String target(Route route, Object[] values) {
+    for (Object value : values) {
+      if (value instanceof String text) {
+        optionals.refuseIn(text, "path");
+      }
+    }
+    return route.target(values);
   }
 
   /**
@@ -497,7 +538,7 @@ public final class HttpCall {
     headerIfAbsent("Accept", "text/event-stream");
     headerIfAbsent("Cache-Control", "no-cache");
     Route route = session.client().route(method, path);
-    Call call = build(route, route.target(values), true);
+    Call call = build(route, target(route, values), true);
     return new EventStream(call, session, defaults.json()).open(lateHeaders);
   }
 
@@ -519,6 +560,7 @@ public final class HttpCall {
    * @throws IllegalArgumentException if a browser would send no HTTP request for the form
    */
   public Response submit(Form form) throws IOException, InterruptedException {
+    form.forEachValue(optionals::refuseIn);
     RequestAddress address = form.action();
     String path = RequestAddress.withoutQuery(address.target());
     session.mask().referer(form.page(), address).ifPresent(page -> headerIfAbsent("Referer", page));
@@ -543,14 +585,14 @@ public final class HttpCall {
     Call call = build(route, target, false);
     Receiver receiver = receiver(call.request());
     if (!session.isMeasured()) {
-      return new Response(call.sendUnmeasured(session, receiver), defaults.json(), null);
+      return new Response(call.sendUnmeasured(session, receiver), defaults.json(), optionals, null);
     }
     HttpStep.Outcome outcome = new HttpStep(call, session, receiver).run();
     Upgrade upgrade = call.request().upgrade();
     if (upgrade != null) {
       upgrade.maskWith(outcome.reply().request().mask()::apply);
     }
-    return new Response(outcome.reply(), defaults.json(), outcome.failure());
+    return new Response(outcome.reply(), defaults.json(), optionals, outcome.failure());
   }
 
   /** Builds an immutable call from these settings and the client's defaults. */

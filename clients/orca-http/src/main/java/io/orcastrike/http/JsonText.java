@@ -29,6 +29,7 @@ public abstract class JsonText {
 
   final JsonCodec codec;
   final BodyReadings readings;
+  final JoinedOptionals optionals;
   private final UnaryOperator<String> mask;
 
   /** Creates a text whose objects the given codec reads. */
@@ -40,14 +41,19 @@ public abstract class JsonText {
   /** Creates a text that errors quote through the given mask for tokens. */
   @Experimental
   protected JsonText(JsonCodec codec, UnaryOperator<String> mask) {
-    this(codec, mask, new BodyReadings());
+    this(codec, mask, new BodyReadings(), JoinedOptionals.NONE);
   }
 
   /** Creates a text that shares its readings with other objects for the same body. */
-  JsonText(JsonCodec codec, UnaryOperator<String> mask, BodyReadings readings) {
+  JsonText(
+      JsonCodec codec,
+      UnaryOperator<String> mask,
+      BodyReadings readings,
+      JoinedOptionals optionals) {
     this.codec = codec;
     this.mask = mask;
     this.readings = readings;
+    this.optionals = optionals;
   }
 
   /** Returns the text. */
@@ -101,7 +107,7 @@ public abstract class JsonText {
    * @throws InvalidJsonException if the text is not JSON up to the end of the value
    */
   public final Optional<String> json(String pointer) {
-    return lookUp(json -> Optional.ofNullable(json.text(resolve(pointer))));
+    return optionals.give(lookUp(json -> Optional.ofNullable(json.text(resolve(pointer)))));
   }
 
   /**

@@ -32,8 +32,11 @@ public final class Part {
 
   private final Charset charset;
 
+  /** The values of a field that was given as text; otherwise empty. */
+  private final List<String> texts;
+
   private Part(String name, @Nullable String fileName, @Nullable String type, CallBody content) {
-    this(name, fileName, type, files -> List.of(content), UTF_8);
+    this(name, fileName, type, files -> List.of(content), UTF_8, List.of());
   }
 
   private Part(
@@ -41,7 +44,9 @@ public final class Part {
       @Nullable String fileName,
       @Nullable String type,
       Function<BodyFiles, List<CallBody>> content,
-      Charset charset) {
+      Charset charset,
+      List<String> texts) {
+    this.texts = texts;
     this.charset = charset;
     this.name = name;
     this.fileName = fileName;
@@ -52,11 +57,10 @@ public final class Part {
 
   /** Returns a field of a form. The value is taken as by {@link HttpCall#query}. */
   public static Part field(String name, Object value) {
+    List<String> texts = ValueText.each(value, name);
     List<CallBody> values =
-        ValueText.each(value, name).stream()
-            .<CallBody>map(text -> new CallBody.Bytes(text.getBytes(UTF_8)))
-            .toList();
-    return new Part(name, null, null, files -> values, UTF_8);
+        texts.stream().<CallBody>map(text -> new CallBody.Bytes(text.getBytes(UTF_8))).toList();
+    return new Part(name, null, null, files -> values, UTF_8, texts);
   }
 
   static Part encodedField(String name, byte[] value) {
@@ -88,7 +92,7 @@ public final class Part {
 
   /** Returns a file part that is sent under another name. */
   public static Part file(String name, String fileName, Path file, String type) {
-    return new Part(name, fileName, type, files -> List.of(files.find(file)), UTF_8);
+    return new Part(name, fileName, type, files -> List.of(files.find(file)), UTF_8, List.of());
   }
 
   /** Returns a file made of bytes. */
@@ -111,11 +115,15 @@ public final class Part {
 
   /** Returns a copy for a form whose names are in the given charset. */
   Part inForm(String fieldName, Charset ofForm) {
-    return new Part(fieldName, fileName, type, content, ofForm);
+    return new Part(fieldName, fileName, type, content, ofForm, texts);
   }
 
   String name() {
     return name;
+  }
+
+  List<String> texts() {
+    return texts;
   }
 
   String fileName() {

@@ -36,13 +36,18 @@ public final class Response extends JsonText implements ResponseDetails {
   private final Reply reply;
   private final @Nullable Exception failure;
 
+  /** Creates a response for a check. */
+  Response(Reply reply, JsonCodec codec) {
+    this(reply, codec, JoinedOptionals.NONE, null);
+  }
+
   /**
    * Creates a response.
    *
    * @param failure null if the call has not failed, or throws
    */
-  Response(Reply reply, JsonCodec codec, @Nullable Exception failure) {
-    super(codec, UnaryOperator.identity(), reply.readings());
+  Response(Reply reply, JsonCodec codec, JoinedOptionals optionals, @Nullable Exception failure) {
+    super(codec, UnaryOperator.identity(), reply.readings(), optionals);
     this.reply = reply;
     this.failure = failure;
   }
@@ -75,7 +80,7 @@ public final class Response extends JsonText implements ResponseDetails {
 
   /** Returns the value of the first header field with this name, ignoring case. */
   public Optional<String> header(String name) {
-    return received().header(name);
+    return optionals.give(received().header(name));
   }
 
   /** Returns the values of all header fields with this name, ignoring case, in their order. */
@@ -97,7 +102,9 @@ public final class Response extends JsonText implements ResponseDetails {
    */
   public String location() {
     String location =
-        header("Location").orElseThrow(() -> new NoSuchElementException("no Location in " + this));
+        received()
+            .header("Location")
+            .orElseThrow(() -> new NoSuchElementException("no Location in " + this));
     return reply.hop().address().resolve(location).url();
   }
 
@@ -190,7 +197,7 @@ public final class Response extends JsonText implements ResponseDetails {
    * @throws NoSuchElementException if the URL has no such parameter
    */
   public String parameter(String name) {
-    String address = header("Location").orElseGet(() -> uri() + reply.hop().fragment());
+    String address = received().header("Location").orElseGet(() -> uri() + reply.hop().fragment());
     for (String field : address.replaceFirst("^[^?#]*.?", "").split("[&#]", -1)) {
       String[] parts = field.split("=", 2);
       if (URLDecoder.decode(parts[0], UTF_8).equals(name)) {

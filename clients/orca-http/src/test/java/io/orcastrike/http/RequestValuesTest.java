@@ -180,6 +180,121 @@ class RequestValuesTest {
   }
 
   @Test
+  void refusesAnOptionalFromAResponseThatWasJoinedToAValue() throws Exception {
+    String body = "{\"id\": 7, \"name\": \"Zoë & \\\"[Bo]\\\"\", \"tags\": [\"a\"]}";
+    target.on("/item", exchange -> Target.answer(exchange, 200, body, "ETag", "v1"));
+    Response item = user.get("/item");
+    record Cart(String ref) {}
+
+    for (Optional<String> given :
+        List.of(
+            item.json("/id"),
+            item.json("/name"),
+            item.json("/tags"),
+            item.json("/none"),
+            item.header("ETag"))) {
+      String ref = "item-" + given;
+      List<ThrowingCallable> places =
+          List.of(
+              () -> user.request().json("{\"id\": \"%s\"}".formatted(given)),
+              () -> user.request().json("{\"id\": " + given + "}"),
+              () -> user.request().json("{\"id\": %s}", ref),
+              () -> user.request().json(Map.of("ref", ref)),
+              () -> user.request().json(new Cart(ref)),
+              () -> user.request().query("ref", ref),
+              () -> user.request().rawQuery("ref=" + ref),
+              () -> user.request().form("a", 1, "ref", ref),
+              () -> user.request().form(Map.of("ref", ref)),
+              () -> user.request().multipart(Part.field("ref", ref)),
+              () -> user.request().submit(form.with("id", ref)),
+              () -> user.get("/items/{ref}", ref));
+
+      assertThat(places)
+          .allSatisfy(
+              place ->
+                  assertThatThrownBy(place)
+                      .isInstanceOf(InvalidArgumentException.class)
+                      .hasMessageStartingWith("cannot send an Optional that was joined"));
+    }
+    assertThat(target.asked()).hasSize(1);
+  }
+
+  @Test
+  void refusesAnOptionalFromAnEventOfAnotherClient() throws Exception {
+    target.on(
+        "/events",
+        each ->
+            Target.answer(each, 200, "data: {\"id\":7}\n\n", "Content-Type", "text/event-stream"));
+    try (Http other = Protocol.to(target.url()).sharedConnections(1).open();
+        EventStream events = other.user(it).request().events("GET", "/events")) {
+      String ref = "item-" + events.next().json("/id");
+
+      assertThatThrownBy(() -> user.request().query("ref", ref)).hasMessageContaining("joined");
+    }
+  }
+
+  @Test
+  void refusesTheLatestOptionalOfALongIteration() throws Exception {
+    target.on("/item", exchange -> Target.answer(exchange, 200, "{\"a\": 1, \"b\": 2}"));
+    Response item = user.get("/item");
+    for (int i = 0; i < 1_000; i++) {
+      assertThat(item.json("/a")).hasValue("1");
+    }
+
+    assertThatThrownBy(() -> user.request().query("q", "" + item.json("/b")))
+        .hasMessageContaining("joined");
+  }
+
+  @Test
+  void sendsTextThatOnlyLooksLikeAnOptional() throws Exception {
+    target.on("/item", exchange -> Target.answer(exchange, 200, "{\"id\": 777}"));
+    Response item = user.get("/item");
+    assertThat(item.json("/id")).hasValue("777");
+    assertThat(item.json("/none")).isEmpty();
+    String prompt =
+        "Compare Optional[str] with Optional.empty(), and Optional[7777] with Optional[";
+
+    user.request().json(Map.of("prompt", prompt)).post("/");
+    assertThat(target.last().body()).isEqualTo("{\"prompt\":\"" + prompt + "\"}");
+    user.request().form("q", "Optional[str]").post("/");
+    assertThat(target.last().body()).isEqualTo("q=Optional%5Bstr%5D");
+    try (FakeIteration next = new FakeIteration()) {
+      http.user(next).request().json("[\"Optional[777]\", \"Optional.empty\"]").post("/");
+      assertThat(target.last().body()).isEqualTo("[\"Optional[777]\", \"Optional.empty\"]");
+    }
+  }
+
+  @Test
+  void keepsAJsonContentTypeOfTheClientOrTheUser() throws Exception {
+    String api = "application/vnd.api+json";
+    try (Http typed =
+        Protocol.to(target.url()).header("Content-Type", api).sharedConnections(1).open()) {
+      HttpUser author = typed.user(it);
+
+      assertThat(typeOf(author.request().json(Map.of()))).isEqualTo(api);
+      assertThat(typeOf(author.request().json("{}"))).isEqualTo(api);
+      assertThat(typeOf(author.request().json("[%d]", 1))).isEqualTo(api);
+      assertThat(typeOf(author.request().json("{}").header("Content-Type", "a/b")))
+          .isEqualTo("a/b");
+      assertThat(typeOf(author.request().form("a", 1)))
+          .isEqualTo("application/x-www-form-urlencoded");
+      for (String type : List.of("Application/JSON; charset=utf-8", "application/x-amz-json-1.1")) {
+        author.header("content-type", type);
+        assertThat(typeOf(author.request().json("{}"))).isEqualTo(type);
+      }
+      for (String type : List.of("text/xml", "multipart/related; type=application/json")) {
+        author.header("content-type", type);
+        assertThat(typeOf(author.request().json("{}"))).isEqualTo("application/json");
+      }
+    }
+  }
+
+  private String typeOf(HttpCall call) throws Exception {
+    call.post("/");
+    return target.last().header("content-type");
+  }
+
+  @Test
   void keepsNullsMapsAndListsInJson() throws Exception {
     user.request()
         .json(Arrays.asList(null, Optional.empty(), Optional.of("7"), Map.of("a", List.of(1))))

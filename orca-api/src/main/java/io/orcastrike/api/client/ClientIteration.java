@@ -95,6 +95,15 @@ public interface ClientIteration {
    */
   BuiltCall built(String step);
 
+  /** Reports an optional that the test has received, and could join to a string by mistake. */
+  void gave(Optional<String> value);
+
+  /**
+   * Tells whether a text has what {@code toString} returns for an optional that this iteration was
+   * {@linkplain #gave given}. Only the last 256 values are known.
+   */
+  boolean hasGivenOptional(String text);
+
   /**
    * Reports a request of a client that can resend requests by itself. A {@linkplain Iteration#write
    * write} in progress may be found twice without counting as duplicated if a request with its id

@@ -30,6 +30,7 @@ final class IterationClient implements ClientIteration {
   private final IterationListener listener;
   private final EndActions endActions = new EndActions();
   private final BuiltCalls calls = new BuiltCalls();
+  private final GivenOptionals optionals = new GivenOptionals();
 
   /** Null until the first write, so that other iterations do not pay for it. */
   private volatile @Nullable IterationWrites writes;
@@ -88,6 +89,16 @@ final class IterationClient implements ClientIteration {
   @Override
   public BuiltCall built(String step) {
     return calls.add(step);
+  }
+
+  @Override
+  public void gave(Optional<String> value) {
+    optionals.add(value);
+  }
+
+  @Override
+  public boolean hasGivenOptional(String text) {
+    return optionals.isAnyIn(text);
   }
 
   @Override

@@ -79,12 +79,17 @@ public final class ValueText {
    */
   public static void requireNoOptional(String text, String place) {
     if (text.contains("Optional[") || text.contains("Optional.empty")) {
-      throw new InvalidArgumentException(
-          refusal(
-              "an Optional that was joined to a string",
-              place,
-              "add its value, as with orElseThrow() or json(\"/id\", String.class)"));
+      throw joinedOptional(place);
     }
+  }
+
+  /** Returns the error for a text to which an optional was added with {@code +}. */
+  public static InvalidArgumentException joinedOptional(String place) {
+    return new InvalidArgumentException(
+        refusal(
+            "an Optional that was joined to a string",
+            place,
+            "add its value, as with orElseThrow() or json(\"/id\", String.class)"));
   }
 
   /** Rejects the texts that Java gives an object or a record without a {@code toString}. */

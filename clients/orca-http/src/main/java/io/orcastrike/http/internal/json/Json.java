@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes JSON as a token stream, without loading a mapper. */
@@ -53,6 +54,19 @@ public final class Json {
       return true;
     } catch (JsonException e) {
       return false;
+    }
+  }
+
+  /** Passes on each string value of a text, unescaped, as far as the text is JSON. */
+  public static void forEachString(byte[] json, Consumer<String> action) {
+    try (JsonParser in = FACTORY.createParser(json)) {
+      while (in.nextToken() != null) {
+        if (in.hasToken(JsonToken.VALUE_STRING)) {
+          action.accept(in.getText());
+        }
+      }
+    } catch (IOException e) {
+      // A test may send invalid JSON on purpose.
     }
   }
 
