@@ -2,6 +2,7 @@ package io.orcastrike.http;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Secret;
+import io.orcastrike.api.UsageException;
 import io.orcastrike.api.internal.conversation.UserConversations;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.session.Client;
@@ -28,7 +29,11 @@ public final class Http implements AutoCloseable {
   private final CallDefaults defaults;
   private final Logins logins;
 
-  Http(Client client, CallDefaults defaults) {
+  /** Whether it is to look for leaks but cannot, since it does not know the run. */
+  private final boolean lacksMarks;
+
+  Http(Client client, CallDefaults defaults, boolean lacksMarks) {
+    this.lacksMarks = lacksMarks;
     this.client = client;
     this.defaults = defaults;
     this.logins = new Logins(client, defaults);
@@ -44,8 +49,16 @@ public final class Http implements AutoCloseable {
     return new HttpBuilder(url);
   }
 
-  /** Returns the HTTP session of the iteration's user. */
+  /**
+   * Returns the HTTP session of the iteration's user.
+   *
+   * @throws UsageException if the client {@linkplain HttpBuilder#requireNoLeaks looks for leaks},
+   *     but was not opened on a drone
+   */
   public HttpUser user(Iteration iteration) {
+    if (lacksMarks) {
+      throw new UsageException("requireNoLeaks() needs a client from open(drone), not from open()");
+    }
     return new HttpUser(client.user(iteration), defaults);
   }
 

@@ -7,6 +7,7 @@ import io.orcastrike.api.Secret;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.client.ClientContext;
 import io.orcastrike.api.internal.BasicAuth;
+import io.orcastrike.api.internal.LeakNames;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.exchange.DefaultHeaders;
@@ -269,13 +270,15 @@ public final class HttpBuilder {
    * other mark counts only in its own run.
    *
    * <p>The client searches the headers of each response, including redirects, and each body that it
-   * keeps, whatever the status. It does not search a body that is streamed or discarded.
+   * keeps, whatever the status. Of a {@linkplain HttpCall#streaming streamed} body, it searches
+   * what the test reads. It does not search discarded bodies, events or messages.
    *
    * <p>Each response counts in the check {@code no leaks}, and as a hit of the share {@code own
    * marks seen} if it holds the user's own mark, also in the warm-up. By default, one leak fails
-   * the run, and a run in which no user saw their own mark does not pass. A call for a public page
-   * opts out with {@link HttpCall#withoutClientChecks}. Only a client that is {@linkplain
-   * #open(DroneContext) opened on a drone} has marks.
+   * the run, and a run in which no user saw their own mark does not pass, even if no response was
+   * searched. A call for a public page opts out with {@link HttpCall#withoutClientChecks}. Only a
+   * client that is {@linkplain #open(DroneContext) opened on a drone} has marks; any other can make
+   * only unmeasured calls.
    */
   @Experimental
   public HttpBuilder requireNoLeaks() {
@@ -587,8 +590,11 @@ public final class HttpBuilder {
     // After closeAtEnd, so that a failed warm-up still frees the TLS context.
     WarmUpClient.warmUp(settings, context);
     context.reportSetup("protocol", http2 ? "HTTP/2" : "HTTP/1.1");
+    if (checksLeaks) {
+      context.reportSetup(LeakNames.SETUP, "on");
+    }
     client.wire().eventLoops().forEach(context::watchEventLoop);
-    return new Http(client, defaults());
+    return new Http(client, defaults(), /* lacksMarks= */ false);
   }
 
   /**
@@ -598,7 +604,8 @@ public final class HttpBuilder {
    * @throws IllegalArgumentException if the settings are wrong, naming every mistake
    */
   public Http open() {
-    return new Http(new Client(settings(provider -> {}, Optional.empty())), defaults());
+    return new Http(
+        new Client(settings(provider -> {}, Optional.empty())), defaults(), checksLeaks);
   }
 
   private CallDefaults defaults() {

@@ -31,6 +31,7 @@ import io.orcastrike.http.internal.json.Json;
 import io.orcastrike.http.internal.session.HttpSettings;
 import io.orcastrike.http.internal.session.RecentToken;
 import io.orcastrike.http.internal.session.Session;
+import io.orcastrike.http.internal.session.StreamSearch;
 import io.orcastrike.http.internal.upgrade.Upgrade;
 import io.orcastrike.http.internal.wire.Timeouts;
 import java.io.IOException;
@@ -583,7 +584,7 @@ public final class HttpCall {
 
   private Response run(Route route, String target) throws IOException, InterruptedException {
     Call call = build(route, target, false);
-    Receiver receiver = receiver(call.request());
+    Receiver receiver = receiver(call);
     if (!session.isMeasured()) {
       return new Response(call.sendUnmeasured(session, receiver), defaults.json(), optionals, null);
     }
@@ -622,6 +623,7 @@ public final class HttpCall {
             redirects,
             redirectsBody,
             hasClientChecks,
+            hasClientChecks && hasResponse && reader != null ? streamSearch() : null,
             continues && hasResponse && !isLogin,
             loadsResources(takesDefaults)));
   }
@@ -665,7 +667,15 @@ public final class HttpCall {
     return takesDefaults && defaults.resources() ? Reply::isHtml : page -> false;
   }
 
-  private Receiver receiver(Request request) {
+  private @Nullable StreamSearch streamSearch() {
+    return session
+        .marks()
+        .map(marks -> new StreamSearch(marks, marks.of(session.iteration())))
+        .orElse(null);
+  }
+
+  private Receiver receiver(Call call) {
+    Request request = call.request();
     Upgrade upgrade = request.upgrade();
     if (upgrade != null) {
       Iteration iteration = session.iteration();
@@ -676,9 +686,10 @@ public final class HttpCall {
     }
     BodyReader streamed = reader;
     if (streamed != null) {
+      StreamSearch search = call.options().streamed();
       return response -> {
         try (InputStream decoded = new DecodedBody(response, request.call()).decoded()) {
-          streamed.read(decoded);
+          streamed.read(search == null ? decoded : search.watch(decoded));
         }
         return null;
       };

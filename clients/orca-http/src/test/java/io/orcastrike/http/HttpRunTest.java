@@ -214,6 +214,40 @@ class HttpRunTest {
 
   @Test
   @Tag("slow")
+  void doesNotPassIfNothingWasSearchedForLeaksUnlessScenariosWereLeftOut() throws Exception {
+    target.on("/notes", each -> Target.answer(each, 200, each.getRequestURI().getQuery()));
+    class Load implements LoadTest {
+      @Override
+      public Plan plan(Parameters parameters) {
+        Plan.Builder plan =
+            Plan.named("http")
+                .load("guests", iterations(3))
+                .scenario("browse", it -> http.user(it).request().withoutClientChecks().get("/"));
+        if (parameters.integer("members", 0) > 0) {
+          plan.load("members", iterations(3))
+              .scenario("note", it -> http.user(it).get("/notes?text={m}", http.user(it).mark()));
+        }
+        return plan.build();
+      }
+
+      @Override
+      public void prepare(DroneContext drone) {
+        http = Http.to(target.url()).sharedConnections(1).requireNoLeaks().open(drone);
+      }
+    }
+
+    RunReport unsearched = run(Orca.test(Load::new));
+
+    assertThat(unsearched.verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(unsearched.loadAnswer().toString()).contains("could not have noticed a leak");
+    assertThat(run(Orca.test(Load::new).parameter("members", "1")).verdict())
+        .isEqualTo(Verdict.PASSED);
+    assertThat(run(Orca.test(Load::new).parameter("members", "1").only("browse")).verdict())
+        .isEqualTo(Verdict.PASSED);
+  }
+
+  @Test
+  @Tag("slow")
   void failsOnOneLeakInTheWarmUpThatTheTestCatches() throws Exception {
     target.on("/notes", each -> Target.answer(each, 200, each.getRequestURI().getQuery()));
     class Load implements LoadTest {

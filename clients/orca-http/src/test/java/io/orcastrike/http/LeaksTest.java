@@ -12,7 +12,10 @@ import io.orcastrike.testkit.FakeIteration;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -140,11 +143,72 @@ class LeaksTest {
   void searchesOnlyTheHeadersIfTheBodyIsNotKept() throws Exception {
     serve(200, bobs);
     ann.request().discardBody().get("/me");
-    ann.request().streaming(InputStream::readAllBytes).get("/me");
+    ann.request().streaming(unread -> {}).get("/me");
+    assertThat(it.failedChecks()).isEmpty();
     serve(200, "data: 1\n\n", "Content-Type", "text/event-stream", "X-Name", bobs);
     assertThatThrownBy(() -> ann.request().events("GET", "/me")).isInstanceOf(LeakException.class);
     assertThatThrownBy(() -> ann.request().discardBody().get("/me"))
         .isInstanceOf(LeakException.class);
+  }
+
+  @Test
+  void findsAMarkWhereverItIsInAStreamedBody() {
+    List<BodyReader> readers =
+        List.of(
+            InputStream::readAllBytes,
+            body -> body.transferTo(OutputStream.nullOutputStream()),
+            body -> {
+              while (body.read() >= 0) {}
+            });
+    for (int before :
+        IntStream.concat(IntStream.of(0, 50_000), IntStream.range(8_166, 8_195)).toArray()) {
+      serve(200, ".".repeat(before) + bobs.toUpperCase(Locale.ROOT) + ".".repeat(before));
+      for (BodyReader reader : readers) {
+        assertThatThrownBy(() -> ann.request().streaming(reader).get("/me"))
+            .hasMessageContaining("\"ann\" got the mark of account \"bob\" in the body");
+      }
+    }
+  }
+
+  @Test
+  void countsTheOwnMarkInAStreamedBodyAndPassesItOnUnchanged() throws Exception {
+    String export = "Zoë," + ann.mark() + ",x".repeat(20_000);
+    serve(200, export);
+    ByteArrayOutputStream read = new ByteArrayOutputStream();
+
+    ann.request().streaming(body -> body.transferTo(read)).get("/me");
+
+    assertThat(read.toString(UTF_8)).isEqualTo(export);
+    assertThat(it.values("own marks seen")).containsExactly(1.0);
+    assertThat(it.checks()).containsExactly("no leaks");
+    assertThat(it.failedChecks()).isEmpty();
+  }
+
+  @Test
+  void findsALeakInACompressedStreamWhoseReaderThrows() throws Exception {
+    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+      out.write(bobs.getBytes(UTF_8));
+    }
+    target.on(
+        "/me", each -> Target.answer(each, 200, packed.toByteArray(), "Content-Encoding", "gzip"));
+    BodyReader reader =
+        body -> {
+          throw new IllegalStateException("unexpected length " + body.readAllBytes().length);
+        };
+
+    assertThatThrownBy(() -> ann.request().streaming(reader).get("/me"))
+        .isInstanceOf(LeakException.class);
+  }
+
+  @Test
+  void refusesToMeasureWithAClientThatHasNoMarks() throws Exception {
+    try (Http ofSetUp = client.open()) {
+      assertThat(ofSetUp.unmeasured().get("/").status()).isEqualTo(200);
+      assertThatThrownBy(() -> ofSetUp.user(it))
+          .isInstanceOf(UsageException.class)
+          .hasMessageContaining("open(drone)");
+    }
   }
 
   @Test
@@ -169,6 +233,7 @@ class LeaksTest {
   void leavesOutPublicPagesAndUnmeasuredCalls() throws Exception {
     serve(200, bobs);
     ann.request().withoutClientChecks().get("/me");
+    ann.request().withoutClientChecks().streaming(InputStream::readAllBytes).get("/me");
     http.unmeasured().get("/me");
     assertThat(it.checks()).isEmpty();
   }

@@ -10,6 +10,9 @@ public final class LeakNames {
   /** The share of the searched responses that hold the user's own mark. */
   public static final String OWN_MARKS = "own marks seen";
 
+  /** The setup that a client reports when it is opened, even if it never searches a response. */
+  public static final String SETUP = "leak check";
+
   /** The type of the error that says whose mark reached whom. */
   public static final String ERROR_TYPE = "io.orcastrike.http.internal.call.LeakException";
 

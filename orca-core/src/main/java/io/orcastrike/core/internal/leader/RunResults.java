@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.LeakNames;
 import io.orcastrike.core.internal.ledger.WriteHistory;
 import io.orcastrike.core.internal.load.DisruptionEvent;
 import io.orcastrike.core.internal.load.Partition;
@@ -83,6 +84,7 @@ public final class RunResults {
   private final CostHistory costs;
   private ProbeTotals probed = ProbeTotals.none();
   private List<String> cutShort = List.of();
+  private boolean seeksLeaks;
   private boolean watchesThresholds = true;
 
   /** How many disruptions have begun or still may. The others excuse nothing. */
@@ -279,6 +281,7 @@ public final class RunResults {
   /** Evaluates a run that has ended, and returns a report of what was measured. */
   public RunReport report(RunInfo info, RunEnd end, List<DroneResult> drones) {
     costs.end();
+    seeksLeaks = drones.stream().anyMatch(drone -> drone.setup().containsKey(LeakNames.SETUP));
     StatsTree tree = new StatsTree(order().series(aggregation.series()), aggregation.points());
     Measurements run = measurements(judged, judged == aggregation ? tree : withJudgedSeries(tree));
     Evaluation evaluation =
@@ -392,6 +395,7 @@ public final class RunResults {
         names,
         target,
         costs.results(probed),
-        cutShort);
+        cutShort,
+        seeksLeaks);
   }
 }

@@ -18,7 +18,8 @@ import java.util.OptionalLong;
 
 /**
  * The default threshold of a run that looks for leaks. One leak fails it, however late the drones
- * were. It has no data if no user saw their own mark, since a leak could not have shown either.
+ * were. It has no data if no user saw their own mark, or no response was searched, since a leak
+ * could not have shown either.
  *
  * <p>Used by one thread at a time.
  */
@@ -63,7 +64,7 @@ final class LeakDefault {
   Optional<ThresholdResult> breach(
       Measurements run, FailurePeriods periods, List<ThresholdResult> others) {
     OptionalLong ownMarks = run.whole().distribution(LeakNames.OWN_MARKS).max();
-    if (ownMarks.isEmpty()) { // no client searched a response
+    if (ownMarks.isEmpty() && !run.seeksLeaks()) {
       return Optional.empty();
     }
     List<ThresholdResult> failed =
@@ -75,7 +76,7 @@ final class LeakDefault {
           : Optional.of(failure(check, periods));
     }
     // A broken service shows no marks either, which is not the fault of the test.
-    return ownMarks.getAsLong() > 0 || judgesOwnMarks || !failed.isEmpty()
+    return ownMarks.orElse(0) > 0 || judgesOwnMarks || !failed.isEmpty()
         ? Optional.empty()
         : Optional.of(
             ThresholdResultData.builder(NO_LEAKS, Origin.DEFAULT, State.NO_DATA)

@@ -38,6 +38,7 @@ import java.util.stream.Stream;
  * @param target what the probes have measured
  * @param costs what an iteration has cost the target
  * @param cutShort the {@linkplain IdleWorkloads idle workloads} whose end the run did not wait for
+ * @param seeksLeaks whether a drone had a client that looks for leaks; known once the run has ended
  */
 public record Measurements(
     LoadPeriods periods,
@@ -47,7 +48,8 @@ public record Measurements(
     List<String> names,
     TargetHistory target,
     List<CostResult> costs,
-    List<String> cutShort) {
+    List<String> cutShort,
+    boolean seeksLeaks) {
   /**
    * A window or a default needs this many bad cases to fail, so that one unlucky request cannot
    * fail it.

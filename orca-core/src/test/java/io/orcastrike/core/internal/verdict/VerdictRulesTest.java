@@ -108,7 +108,8 @@ class VerdictRulesTest {
         List.of("north"),
         new TargetHistory(Set.of(), 0),
         List.of(),
-        List.of());
+        List.of(),
+        false);
   }
 
   private static ThresholdResult threshold(State state) {

@@ -8,11 +8,13 @@ import io.orcastrike.http.internal.exchange.Request;
 import io.orcastrike.http.internal.exchange.StepTimings;
 import io.orcastrike.http.internal.session.Network;
 import io.orcastrike.http.internal.session.Session;
+import io.orcastrike.http.internal.session.StreamSearch;
 import io.orcastrike.http.internal.token.Token;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A call as the test has built it.
@@ -30,6 +32,7 @@ public record Call(
    *
    * @param redirects how many are followed
    * @param redirectsBody whether a redirect may take the body to another origin
+   * @param streamed null unless the test streams the body, and it is searched for leaks
    * @param continues whether a failed call returns instead of throwing
    * @param loadsResources tells whether the resources of a response are loaded
    */
@@ -37,6 +40,7 @@ public record Call(
       int redirects,
       boolean redirectsBody,
       boolean checksLeaks,
+      @Nullable StreamSearch streamed,
       boolean continues,
       Predicate<Reply> loadsResources) {}
 
@@ -75,7 +79,8 @@ public record Call(
       BodyHandler handler)
       throws IOException, InterruptedException {
     Network network = new Network(session, timings);
-    Exchange exchange = options.checksLeaks() ? LeakCheck.around(network, session) : network;
+    Exchange exchange =
+        options.checksLeaks() ? LeakCheck.around(network, session, options.streamed()) : network;
     exchange = new Redirects(exchange, this, session.settings());
     if (!first.isEmpty()) {
       Authorization.Renewal untimed =

@@ -7,16 +7,23 @@ import io.orcastrike.http.internal.exchange.Reply;
 import io.orcastrike.http.internal.exchange.Request;
 import io.orcastrike.http.internal.session.Marks;
 import io.orcastrike.http.internal.session.Session;
+import io.orcastrike.http.internal.session.StreamSearch;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Fails a request whose response holds the mark of another owner. */
-record LeakCheck(Exchange next, Marks marks, Iteration iteration) implements Exchange {
-  /** Wraps an exchange, if the session looks for leaks. */
-  static Exchange around(Exchange next, Session session) {
+record LeakCheck(Exchange next, Marks marks, Iteration iteration, @Nullable StreamSearch streamed)
+    implements Exchange {
+  /**
+   * Wraps an exchange, if the session looks for leaks.
+   *
+   * @param streamed watches the body if the test streams it
+   */
+  static Exchange around(Exchange next, Session session, @Nullable StreamSearch streamed) {
     Optional<Marks> marks = session.marks();
-    return marks.isEmpty() ? next : new LeakCheck(next, marks.get(), session.iteration());
+    return marks.isEmpty() ? next : new LeakCheck(next, marks.get(), session.iteration(), streamed);
   }
 
   @Override
@@ -27,7 +34,7 @@ record LeakCheck(Exchange next, Marks marks, Iteration iteration) implements Exc
             response -> {
               try {
                 return handler.read(response);
-              } catch (IOException e) { // the headers count even if the body cannot be read
+              } catch (IOException | RuntimeException e) { // what was read until then counts
                 check(new Reply(request, response.status(), response.head(), null));
                 throw e;
               }
@@ -38,7 +45,7 @@ record LeakCheck(Exchange next, Marks marks, Iteration iteration) implements Exc
 
   private void check(Reply reply) {
     Optional<Marks.Leak> leak =
-        marks.check(iteration, Objects.requireNonNull(reply.head()), reply.body());
+        marks.check(iteration, Objects.requireNonNull(reply.head()), reply.body(), streamed);
     if (leak.isPresent()) {
       throw new LeakException(leak.get(), reply);
     }

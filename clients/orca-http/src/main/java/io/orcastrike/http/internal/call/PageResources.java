@@ -219,7 +219,7 @@ final class PageResources {
     StepTimings timings = new StepTimings();
     requests.incrementAndGet();
     try {
-      return LeakCheck.around(new Network(session, timings), session)
+      return LeakCheck.around(new Network(session, timings), session, null)
           .send(request, response -> read(response, request));
     } catch (LeakException e) {
       throw new IOException(e.leak().describe(), e);

@@ -38,7 +38,7 @@ public final class Marks {
   private static final int OWNER = 12;
   private static final int WORKLOAD = 5;
   private static final int CHECKSUM = 4;
-  private static final int LENGTH = PREFIX + OWNER + CHECKSUM;
+  static final int LENGTH = PREFIX + OWNER + CHECKSUM;
   private static final int MAX_NAMES = 10_000;
 
   private final String runPrefix;
@@ -96,14 +96,17 @@ public final class Marks {
    * Counts the check for one response, and returns its first leak.
    *
    * @param body null: it was not kept
+   * @param streamed null: the body was not streamed
    */
-  public Optional<Leak> check(Iteration it, ResponseHead head, @Nullable KeptBody body) {
+  public Optional<Leak> check(
+      Iteration it, ResponseHead head, @Nullable KeptBody body, @Nullable StreamSearch streamed) {
     String own = of(it);
     String headers = head.toString();
-    String text = (headers + textOf(body)).toLowerCase(Locale.ROOT);
+    String text =
+        (headers + textOf(body) + (streamed == null ? "" : streamed.found()))
+            .toLowerCase(Locale.ROOT);
     it.record(LeakNames.OWN_MARKS, text.contains(own));
-    int account = indexOfOther(text, ACCOUNT_PREFIX, own);
-    int at = account >= 0 ? account : indexOfOther(text, runPrefix, own);
+    int at = indexOfOther(text, own);
     if (it.check(LeakNames.CHECK, at < 0)) {
       return Optional.empty();
     }
@@ -123,6 +126,12 @@ public final class Marks {
     } catch (IOException e) {
       return ""; // the call reports that when it decodes the body
     }
+  }
+
+  /** Returns where a text in lower case has the mark of another owner, or -1. */
+  int indexOfOther(String text, String own) {
+    int account = indexOfOther(text, ACCOUNT_PREFIX, own);
+    return account >= 0 ? account : indexOfOther(text, runPrefix, own);
   }
 
   private static int indexOfOther(String text, String prefix, String own) {
