@@ -193,6 +193,24 @@
                   <version>3.1.7</version>
                   <outputDirectory>${project.build.directory}/jackson3</outputDirectory>
                 </artifactItem>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.datatype</groupId>
+                  <artifactId>jackson-datatype-jdk8</artifactId>
+                  <version>2.17.2</version>
+                  <outputDirectory>${project.build.directory}/jackson-modules</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.fasterxml.jackson.datatype</groupId>
+                  <artifactId>jackson-datatype-jsr310</artifactId>
+                  <version>2.17.2</version>
+                  <outputDirectory>${project.build.directory}/jackson-modules</outputDirectory>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.openapitools</groupId>
+                  <artifactId>jackson-databind-nullable</artifactId>
+                  <version>0.2.13</version>
+                  <outputDirectory>${project.build.directory}/jackson-modules</outputDirectory>
+                </artifactItem>
               </artifactItems>
             </configuration>
           </execution>

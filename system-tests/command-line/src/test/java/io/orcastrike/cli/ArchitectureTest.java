@@ -405,7 +405,7 @@ class ArchitectureTest {
     onlyUserOf(
         "..shaded.jackson..",
         Module.HTTP.classes(),
-        "Json(Document|Search|Exception)?|ObjectMapping|AnnotationTranslator|Test(Annotations|Jackson)");
+        "Json(Document|Search|Exception)?|PrivateJackson|AnnotationTranslator|TestAnnotations");
     onlyUserOf("..shaded.jackson..", in("report.internal.html"), "PageData|FlameData|LiveMessage");
   }
 

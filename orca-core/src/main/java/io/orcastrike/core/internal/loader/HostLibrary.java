@@ -44,7 +44,7 @@ public final class HostLibrary {
     /** They are copied, and then use the test's libraries, as orca-grpc uses its gRPC. */
     COPIED,
 
-    /** They are copied unless the test has a Jackson 2, since its versions must not be mixed. */
+    /** They are copied unless the test has a Jackson 2 or 3, since they must not be mixed. */
     COPIED_WITHOUT_JACKSON
   }
 
@@ -134,9 +134,25 @@ public final class HostLibrary {
     return ALL.stream().filter(each -> each.mode == Mode.SHARED).toList();
   }
 
-  /** Returns the copied libraries, which follow a test's own on its class path. */
-  public static List<HostLibrary> copied() {
-    return ALL.stream().filter(each -> each.mode != Mode.SHARED).toList();
+  /**
+   * Returns the copied libraries, which follow a test's own on its class path.
+   *
+   * @param hasFile tells whether the test's own libraries have a file
+   */
+  public static List<HostLibrary> copied(Predicate<String> hasFile) {
+    boolean hasJackson = hasJackson(hasFile);
+    return ALL.stream()
+        .filter(
+            each ->
+                each.mode == Mode.COPIED
+                    || (each.mode == Mode.COPIED_WITHOUT_JACKSON && !hasJackson))
+        .toList();
+  }
+
+  /** Tells whether a test brings Jackson's databind, given which files it has. */
+  static boolean hasJackson(Predicate<String> hasFile) {
+    return hasFile.test("com/fasterxml/jackson/databind/ObjectMapper.class")
+        || hasFile.test("tools/jackson/databind/ObjectMapper.class");
   }
 
   /**

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * <p>It opens only the given files, whose digests were checked. A {@link java.net.URLClassLoader}
  * cannot be told so: it also opens each jar that a manifest names, and searches it before the rest.
  *
- * <p>A test without a Jackson 2 of its own gets a private copy of the host's. It may have been
+ * <p>A test without a Jackson of its own gets a private copy of the host's. It may have been
  * compiled against that one, and the JVM silently drops annotations whose classes are missing, such
  * as {@code @JsonIgnore}. Unlike shared classes, a copy keeps no caches that outlive the test.
  *
@@ -48,7 +48,6 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(TestClassLoader.class);
 
   private static final String JDBC_DRIVERS = "io.orcastrike.core.internal.loader.JdbcDrivers";
-  private static final String JACKSON_MAPPER = "com/fasterxml/jackson/databind/ObjectMapper.class";
 
   /** The difference between a class file's major version and its Java version. */
   private static final int VERSIONS_BEFORE_JAVA = 44;
@@ -171,7 +170,8 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
   private boolean isCopied(String name) {
     Mode mode = HostLibrary.modeOf(name);
     return mode == Mode.COPIED
-        || (mode == Mode.COPIED_WITHOUT_JACKSON && find(JACKSON_MAPPER) == null);
+        || (mode == Mode.COPIED_WITHOUT_JACKSON
+            && !HostLibrary.hasJackson(file -> find(file) != null));
   }
 
   private Class<?> define(String name, ClassPathEntry entry) throws IOException {

@@ -38,6 +38,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A test's annotations apply whichever Jackson it brings. The build copies the other Jacksons. */
 @Timeout(120)
@@ -134,6 +136,98 @@ class JacksonAnnotationsTest {
       }
       """;
 
+  /** Takes imports, members and the expression to return. */
+  private static final String SCRIPT =
+      """
+      import com.fasterxml.jackson.annotation.*;
+      import io.orcastrike.api.*;
+      import io.orcastrike.http.*;
+      import java.time.*;
+      import java.util.*;
+      %s
+      public class Orders implements LoadTest, java.util.function.BiFunction<String, Iteration, String> {
+        record Box(Object value) {}
+        HttpUser user;
+        %s
+        Response echo(Object value) throws Exception { return user.request().json(value).post("/"); }
+        String json(Object value) throws Exception { return echo(value).text(); }
+
+        public Plan plan(Parameters p) { return null; }
+
+        public String apply(String url, Iteration it) {
+          Thread.currentThread().setContextClassLoader(getClass().getClassLoader()); // as on a drone
+          try (Http http = Http.to(url).sharedConnections(1).open()) {
+            user = http.user(it);
+            return %s;
+          } catch (Exception e) {
+            throw new IllegalStateException(e);
+          }
+        }
+      }
+      """;
+
+  /**
+   * Returns lines with two texts each: what Orca has made of a value, and what the test's mapper.
+   */
+  private static final String KINDS =
+      SCRIPT.formatted(
+          """
+          import com.fasterxml.jackson.core.*;
+          import com.fasterxml.jackson.databind.*;
+          import com.fasterxml.jackson.databind.annotation.*;
+          import com.fasterxml.jackson.databind.json.JsonMapper;
+          import org.openapitools.jackson.nullable.JsonNullable;
+          """,
+          """
+          static class Document {
+            private String eTag = "v0";
+            public String getETag() { return eTag; }
+            public void setETag(String eTag) { this.eTag = eTag; }
+          }
+          enum Level { HIGH; public String toString() { return "High priority"; } }
+          record Ticket(Level level) {}
+          record Period(Month month, Locale locale) {}
+          record Patch(JsonNullable<String> nickname) {}
+          static class Euros extends JsonSerializer<String> {
+            public void serialize(String s, JsonGenerator to, SerializerProvider p) throws java.io.IOException {
+              to.writeString(s + " EUR");
+            }
+          }
+          static class Price {
+            @JsonSerialize(using = Euros.class) public String net = "5";
+            public String cost = "internal";
+          }
+          static class Flat { public String sku = "a"; @JsonUnwrapped public Price price = new Price(); }
+          record Hidden(@JsonIgnoreProperties("cost") Price price) {}
+          record Typed(
+              @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
+              @JsonSubTypes(@JsonSubTypes.Type(value = Price.class, name = "price")) Object body) {}
+
+          String compare() throws Exception {
+            JsonMapper own = JsonMapper.builder().findAndAddModules().build();
+            Document document = new Document();
+            document.setETag("v7");
+            StringBuilder lines = new StringBuilder();
+            for (Object value : List.of(
+                new Period(Month.MARCH, Locale.GERMANY), Optional.of(document), // needs modules
+                document, new Document[] {document}, new Ticket(Level.HIGH), Map.of(Level.HIGH, 1),
+                new Patch(JsonNullable.of("Bo")), new Flat(), new Hidden(new Price()),
+                new Typed(new Price()), Locale.GERMANY)) {
+              String json = own.writeValueAsString(value);
+              lines.append(json(value) + "|" + json + "\\n");
+              if (value.getClass().getClassLoader() != null) {
+                String again = own.writeValueAsString(own.readValue(json, value.getClass()));
+                Object whole = echo(json).json(value.getClass());
+                Object part = echo("[1," + json + ",2]").json("/1", value.getClass());
+                lines.append(own.writeValueAsString(whole) + "|" + again + "\\n");
+                lines.append(own.writeValueAsString(part) + "|" + again + "\\n");
+              }
+            }
+            return lines.toString();
+          }
+          """,
+          "compare()");
+
   private static final String EXPECTED =
       """
       {"buyer":{"name":"ann"},"card":{"number":"****"},"due_day":"02.01.2026","id":"7",\
@@ -141,6 +235,12 @@ class JacksonAnnotationsTest {
       """;
 
   private static final Path ANNOTATIONS_2 = Path.of("target/jackson2/jackson-annotations.jar");
+  private static final List<Path> JDK_MODULES =
+      List.of(
+          Path.of("target/jackson-modules/jackson-datatype-jdk8.jar"),
+          Path.of("target/jackson-modules/jackson-datatype-jsr310.jar"));
+  private static final List<Path> NULLABLE =
+      List.of(Path.of("target/jackson-modules/jackson-databind-nullable.jar"));
 
   @TempDir static Path folder;
   private static HttpServer echo;
@@ -161,14 +261,14 @@ class JacksonAnnotationsTest {
         });
     echo.start();
     forJackson2 = compile(SOURCE, jackson(2));
-    forJackson3 =
-        compile(
-            SOURCE
-                .replaceAll("com.fasterxml(?=.jackson.(core|databind))", "tools")
-                .replace("JsonSerializer<", "ValueSerializer<")
-                .replace(
-                    "SerializerProvider p) throws java.io.IOException", "SerializationContext p)"),
-            jackson(3));
+    forJackson3 = compile(inVersion3(SOURCE), jackson(3));
+  }
+
+  private static String inVersion3(String source) {
+    return source
+        .replaceAll("com.fasterxml(?=.jackson.(core|databind))", "tools")
+        .replace("JsonSerializer<", "ValueSerializer<")
+        .replace("SerializerProvider p) throws java.io.IOException", "SerializationContext p)");
   }
 
   @AfterAll
@@ -201,7 +301,180 @@ class JacksonAnnotationsTest {
 
   @Test
   void applyWithOlderJackson2() throws Exception {
-    assertThat(sent(forJackson2, jackson(2))).isEqualTo(EXPECTED);
+    assertThat(sent(forJackson2, plus(jackson(2), JDK_MODULES))).isEqualTo(EXPECTED);
+  }
+
+  @Test
+  void namesTheModuleThatJackson2LacksForAValueThatNeedsThatJackson() {
+    assertThatThrownBy(() -> sent(forJackson2, jackson(2)))
+        .hasStackTraceContaining("add com.fasterxml.jackson.datatype:jackson-datatype-jsr310");
+  }
+
+  @Test
+  void sendsAndReadsWhatJackson3Does() throws Exception {
+    assertSameAsOwn(inVersion3(KINDS), plus(jackson(3), NULLABLE));
+  }
+
+  @Test
+  void sendsAndReadsWhatJackson2Does() throws Exception {
+    assertSameAsOwn(KINDS, plus(jackson(2), plus(JDK_MODULES, NULLABLE)));
+  }
+
+  @Test
+  void sendsAndReadsWhatJackson2DoesWithoutItsModulesForTheJdk() throws Exception {
+    assertSameAsOwn(KINDS.replaceAll(".*// needs.*", ""), plus(jackson(2), NULLABLE));
+  }
+
+  @Test
+  void prefersJackson3IfTheTestHasBoth() throws Exception {
+    assertSameAsOwn(inVersion3(KINDS), plus(both(), NULLABLE));
+  }
+
+  private static void assertSameAsOwn(String source, List<Path> libraries) throws Exception {
+    Path classes = compile(source, libraries);
+
+    for (String lines : List.of(sent(classes, libraries), sentInApplication(classes, libraries))) {
+      assertThat(lines.lines().map(line -> line.split("\\|", -1)))
+          .hasSizeGreaterThan(20)
+          .allSatisfy(pair -> assertThat(pair[0]).isEqualTo(pair[1]));
+    }
+  }
+
+  @Test
+  void usesJackson2ForAClassWithItsAnnotationsIfTheTestHasBoth() throws Exception {
+    assertThat(sent(forJackson2, both())).isEqualTo(EXPECTED);
+    assertThat(
+            evaluate(
+                "json(new Box(new Snake(1))) + json(new Box(Level.HIGH))",
+                """
+                @com.fasterxml.jackson.databind.annotation.JsonNaming(
+                    com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy.class)
+                record Snake(int dueDay) {}
+                enum Level { HIGH; public String toString() { return "by Jackson 3"; } }
+                """,
+                both()))
+        .isEqualTo("{\"value\":{\"due_day\":1}}{\"value\":\"by Jackson 3\"}");
+  }
+
+  @Test
+  void writesDatesAndOptionalsThatTheTestsJackson2CannotWrite() throws Exception {
+    assertThat(
+            evaluate(
+                "json(new Due(LocalDate.EPOCH, Optional.of(1))) + json(new Box(Optional.of(2)))"
+                    + " + echo(\"{\\\"day\\\":\\\"1970-01-01\\\"}\").json(Due.class)",
+                "record Due(LocalDate day, Optional<Integer> count) {}",
+                jackson(2)))
+        .isEqualTo(
+            "{\"day\":\"1970-01-01\",\"count\":1}{\"value\":2}"
+                + "Due[day=1970-01-01, count=Optional.empty]");
+  }
+
+  @Test
+  void ignoresAJackson3WhoseJarsDoNotMatch() throws Exception {
+    List<Path> libraries = plus(jackson(2), jackson(3)); // the annotations are too old for it
+
+    assertThat(evaluate("json(new Box(1))", "", libraries)).isEqualTo("{\"value\":1}");
+  }
+
+  @Test
+  void lendsNoJackson2ToATestWithJackson3() throws Exception {
+    String lookUp = "Class.forName(\"com.fasterxml.jackson.databind.JsonNode\").getSimpleName()";
+
+    assertThat(evaluate(lookUp, "", List.of(ANNOTATIONS_2))).isEqualTo("JsonNode");
+    assertThatThrownBy(() -> evaluate(lookUp, "", jackson(3)))
+        .hasRootCauseInstanceOf(ClassNotFoundException.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2, 3})
+  void writesSecretsRowsKeysAndTypeIdsWithAnyJackson(int version) throws Exception {
+    String types =
+        """
+        record Plain(Secret pin, Row row) {}
+        record Named(@JsonProperty("code") Secret pin, @JsonProperty("data") List<Row> rows) {}
+        record Sku(@JsonValue String text) {}
+        enum State { @JsonProperty("open") OPEN }
+        record Keys(Map<Sku, Integer> bySku, Map<State, Integer> byState, Map<Box, Integer> none) {}
+        @JsonIdentityInfo(generator = ObjectIdGenerators.IntSequenceGenerator.class)
+        static class Node { public int a; }
+        @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind") @JsonTypeName("cash")
+        record Cash(int cents) {}
+        Secret pin = Parameters.of(Map.of(), name -> Optional.of("1234")).secret("pin");
+        Row row = new Row(new TreeMap<>(Map.of("a", "1.50", "b", "7")), Set.of("a"));
+        Node node = new Node();
+        """;
+    String values =
+        """
+        String.join("\\n", json(new Plain(pin, row)), json(new Named(pin, List.of(row))),
+            json(new Box(pin)), json(new Keys(Map.of(new Sku("t"), 1), Map.of(State.OPEN, 2), Map.of())),
+            json(new Box(List.of(node, node))), json(List.of(new Cash(5))))
+        """;
+
+    assertThat(evaluate(values, types, anyJackson(version)).lines())
+        .containsExactly(
+            "{\"pin\":\"1234\",\"row\":{\"a\":1.50,\"b\":\"7\"}}",
+            "{\"code\":\"1234\",\"data\":[{\"a\":1.50,\"b\":\"7\"}]}",
+            "{\"value\":\"1234\"}",
+            "{\"bySku\":{\"t\":1},\"byState\":{\"open\":2},\"none\":{}}",
+            "{\"value\":[{\"@id\":1,\"a\":0},1]}",
+            "[{\"kind\":\"cash\",\"cents\":5}]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2, 3})
+  void readsStrictlyAndNamesThePlaceWithAnyJackson(int version) throws Exception {
+    String types =
+        """
+        enum State { OPEN }
+        record Item(int id, State state) {}
+        record Login(@JsonIgnore String password) {}
+        String read(String item) {
+          return error(() -> echo("{'a':[%s]}".formatted(item).replace('\\'', '"')).jsonList("/a", Item.class));
+        }
+        String error(java.util.concurrent.Callable<?> call) {
+          try { return call.call().toString(); } catch (Exception e) { return e.getMessage().replace('\\n', ' '); }
+        }
+        """;
+    String values =
+        """
+        String.join("\\n", read("{'more':1}"), read("{'id':''}"), read("{'id':1.5}"), read("{'state':0}"),
+            error(() -> echo("{}{}").json(Item.class)), error(() -> echo("null").json(Item.class)),
+            error(() -> json(new Box(List.of(new Object())))),
+            error(() -> json(new Box(Map.of(new Login("hunter2"), 1)))))
+        """;
+
+    assertThat(evaluate(values, types, anyJackson(version)).lines())
+        .satisfiesExactly(
+            line -> assertThat(line).isEqualTo("[Item[id=0, state=null]]"),
+            line -> assertThat(line).startsWith("cannot read JSON as Item[] at \"/a/0/id\": "),
+            line -> assertThat(line).startsWith("cannot read JSON as Item[] at \"/a/0/id\": "),
+            line -> assertThat(line).startsWith("cannot read JSON as Item[] at \"/a/0/state\": "),
+            line -> assertThat(line).startsWith("invalid JSON body: it has more than one value"),
+            line -> assertThat(line).startsWith("no JSON value at \"\""),
+            line ->
+                assertThat(line).startsWith("cannot write Orders$Box as JSON (at \"/value/0\")"),
+            line -> assertThat(line).contains("cannot be a map key").doesNotContain("hunter2"));
+  }
+
+  /** Returns the value of an expression in a test that has these members and libraries. */
+  private static String evaluate(String expression, String members, List<Path> libraries)
+      throws Exception {
+    return sent(compile(SCRIPT.formatted("", members, expression), libraries), libraries);
+  }
+
+  /** Returns a Jackson with its modules for the JDK, or only the annotations for version 0. */
+  private static List<Path> anyJackson(int version) throws IOException {
+    return version == 0
+        ? List.of(ANNOTATIONS_2)
+        : plus(jackson(version), version == 2 ? JDK_MODULES : List.of());
+  }
+
+  private static List<Path> both() throws IOException {
+    return plus(jackson(3), anyJackson(2));
+  }
+
+  private static List<Path> plus(List<Path> first, List<Path> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
   }
 
   @Test

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.FileObject;
@@ -149,7 +150,10 @@ public final class JavaSource {
     List<Path> libraries = libraries(directives.dependencies());
     DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
     String classPath =
-        Stream.of(locations(HostLibrary.shared()), libraries, locations(HostLibrary.copied()))
+        Stream.of(
+                locations(HostLibrary.shared()),
+                libraries,
+                locations(HostLibrary.copied(file -> has(libraries, file))))
             .flatMap(List::stream)
             .map(Path::toString)
             .collect(Collectors.joining(System.getProperty("path.separator")));
@@ -233,6 +237,19 @@ public final class JavaSource {
     return error.matches("(?s)package \\S+ does not exist|.*(symbol: +class|class file for) .*")
         ? "a typo, a missing import, or a library missing from the //DEPS lines"
         : "an error in the test";
+  }
+
+  private static boolean has(List<Path> jars, String file) {
+    for (Path jar : jars) {
+      try (ZipFile zip = new ZipFile(jar.toFile())) {
+        if (zip.getEntry(file) != null) {
+          return true;
+        }
+      } catch (IOException e) {
+        // The compiler reports a library that it cannot read.
+      }
+    }
+    return false;
   }
 
   private static List<Path> locations(List<HostLibrary> libraries) {

@@ -1,5 +1,6 @@
 package io.orcastrike.http.internal.json;
 
+import io.orcastrike.http.internal.json.Jackson.UnfitException;
 import io.orcastrike.shaded.jackson.databind.util.ClassUtil;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Array;
@@ -61,12 +62,13 @@ final class AnnotationTranslator {
   /**
    * Returns the same annotation of Orca's Jackson.
    *
-   * @throws UntranslatableException if anything would be lost
+   * @throws UnfitException if it needs code of its own Jackson
+   * @throws IllegalArgumentException if anything else would be lost
    */
   static Annotation translate(Annotation foreign) {
     Class<?> type = counterpart(foreign.annotationType());
     if (type == null) {
-      throw new UntranslatableException(foreign, foreign.annotationType());
+      throw untranslatable(foreign, foreign.annotationType());
     }
     Map<String, Object> values = new HashMap<>();
     for (Method attribute : foreign.annotationType().getDeclaredMethods()) {
@@ -77,7 +79,7 @@ final class AnnotationTranslator {
           values.put(attribute.getName(), translate(value, wanted, foreign));
         }
       } catch (ReflectiveOperationException e) {
-        throw new UntranslatableException(foreign, foreign.annotationType());
+        throw untranslatable(foreign, foreign.annotationType());
       }
     }
     InvocationHandler handler =
@@ -115,7 +117,7 @@ final class AnnotationTranslator {
     }
     Optional<Class<?>> base = foreignBase(type);
     if (base.isPresent()) { // such as a serializer that the author wrote
-      throw new UntranslatableException(within, base.get());
+      throw untranslatable(within, base.get());
     }
     return type;
   }
@@ -128,18 +130,12 @@ final class AnnotationTranslator {
     }
   }
 
-  /** An annotation has no equivalent in Orca's Jackson. */
-  static final class UntranslatableException extends IllegalArgumentException {
-    private static final long serialVersionUID = 1;
-
-    /** The class of the other Jackson that is in the way. */
-    final Class<?> obstacle;
-
-    UntranslatableException(Annotation annotation, Class<?> obstacle) {
-      super(
-          "the built-in mapper cannot apply %s; set your own with HttpBuilder.jsonCodec(...)"
-              .formatted(annotation));
-      this.obstacle = obstacle;
-    }
+  /** Returns the error for an annotation to which a class of the other Jackson is an obstacle. */
+  private static RuntimeException untranslatable(Annotation annotation, Class<?> obstacle) {
+    return foreignBase(obstacle).isPresent()
+        ? new UnfitException(annotation + " needs the Jackson that it belongs to")
+        : new IllegalArgumentException(
+            "the built-in mapper cannot apply %s; set your own with HttpBuilder.jsonCodec(...)"
+                .formatted(annotation));
   }
 }

@@ -2,6 +2,7 @@ package io.orcastrike.http.internal.json;
 
 import io.orcastrike.api.internal.InvalidArgumentException;
 import io.orcastrike.http.internal.encoding.HeaderField;
+import io.orcastrike.http.internal.json.Jackson.Source;
 import io.orcastrike.shaded.jackson.core.JsonParser;
 import io.orcastrike.shaded.jackson.core.JsonPointer;
 import io.orcastrike.shaded.jackson.core.JsonProcessingException;
@@ -35,10 +36,13 @@ public final class JsonDocument {
     this.root = new Value(0, body.length);
   }
 
-  /** Reads from the first token of the value that a pointer names, or of its first wildcard. */
+  /**
+   * Reads from the first token of the value that a pointer names, or of its first wildcard. The
+   * parser has begun at the offset {@code from}.
+   */
   @FunctionalInterface
   private interface Reader<T> {
-    @Nullable T read(JsonParser in, JsonPointer rest) throws IOException;
+    @Nullable T read(JsonParser in, JsonPointer rest, int from) throws IOException;
   }
 
   /**
@@ -49,12 +53,12 @@ public final class JsonDocument {
    * @throws JsonException if the text is malformed before or within the value
    */
   public @Nullable String text(String pointer) {
-    return find(pointer, (in, rest) -> new JsonSearch(in, /* unquotes= */ true).find(rest));
+    return find(pointer, (in, rest, _) -> new JsonSearch(in, /* unquotes= */ true).find(rest));
   }
 
   /** Like {@link #text}, but returns strings as JSON, too, and {@code *} skips no element. */
   public @Nullable String json(String pointer) {
-    return find(pointer, (in, rest) -> new JsonSearch(in, /* unquotes= */ false).find(rest));
+    return find(pointer, (in, rest, _) -> new JsonSearch(in, /* unquotes= */ false).find(rest));
   }
 
   /**
@@ -63,15 +67,33 @@ public final class JsonDocument {
    */
   public <T> @Nullable T object(String pointer, Class<T> type, ObjectMapping mapping) {
     try {
-      return find(pointer, (in, rest) -> isValue(in, rest) ? mapping.read(in, type) : null);
-    } catch (RuntimeException e) { // a test's own deserializer may throw anything
+      Source value = pointer.isEmpty() ? whole() : find(pointer, this::source);
+      return value == null ? null : mapping.read(value, type);
+    } catch (IOException | RuntimeException e) { // a test's own deserializer may throw anything
       return null;
     }
   }
 
+  private @Nullable Source whole() throws IOException {
+    try (JsonParser in = root.open()) {
+      return in.hasToken(JsonToken.VALUE_NULL) ? null : new Source(body, 0, body.length, true);
+    }
+  }
+
+  private @Nullable Source source(JsonParser in, JsonPointer rest, int from) throws IOException {
+    int offset = (int) in.currentTokenLocation().getByteOffset();
+    if (!isValue(in, rest) || offset < 0) { // a parser of UTF-16 has no byte offsets
+      return null;
+    }
+    int start = from + offset;
+    // A number that stands alone must not be followed by a comma.
+    int length = in.currentToken().isNumeric() ? in.getTextLength() : body.length - start;
+    return new Source(body, start, length, false);
+  }
+
   /** Tells whether a pointer without a wildcard leads to a value other than null. */
   public boolean has(String pointer) {
-    return find(pointer, (in, rest) -> isValue(in, rest) ? Boolean.TRUE : null) != null;
+    return find(pointer, (in, rest, _) -> isValue(in, rest) ? Boolean.TRUE : null) != null;
   }
 
   private static boolean isValue(JsonParser in, JsonPointer rest) {
@@ -135,7 +157,7 @@ public final class JsonDocument {
     <T> @Nullable T read(JsonPointer place, Reader<T> reader) throws IOException {
       try (JsonParser in = open()) {
         JsonPointer rest = JsonSearch.seek(in, place);
-        T found = rest == null ? null : reader.read(in, rest);
+        T found = rest == null ? null : reader.read(in, rest, from);
         if (this == root && place.matches() && in.nextToken() != null) {
           throw new JsonException("", "invalid JSON body: it has more than one value");
         }

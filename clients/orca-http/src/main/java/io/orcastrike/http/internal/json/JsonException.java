@@ -21,6 +21,13 @@ public final class JsonException extends RuntimeException {
     return new JsonException("", "invalid JSON body: " + e.getOriginalMessage() + where);
   }
 
+  static JsonException ofKey(Object key) {
+    return new JsonException(
+        "",
+        "%s cannot be a map key: use a string, or annotate a method with @JsonKey"
+            .formatted(key.getClass().getName()));
+  }
+
   /** Returns the JSON pointer of the fault, within the value that was being converted. */
   public static String place(Exception thrown) {
     return thrown instanceof JsonException known ? known.place : "";

@@ -110,18 +110,11 @@ final class JsonSearch {
     return token.isScalarValue() && isVerbatim ? in.getText() : copy(in);
   }
 
-  /**
-   * Returns the value at the current token as JSON, and stops at its last token. Jackson may have
-   * read the opening brace already, as it does for a delegating creator.
-   */
-  static String copy(JsonParser in) throws IOException {
+  /** Returns the value at the current token as JSON, and stops at its last token. */
+  private static String copy(JsonParser in) throws IOException {
     StringWriter text = new StringWriter();
     try (JsonGenerator copy = Json.FACTORY.createGenerator(text)) {
       int depth = 0;
-      if (in.hasToken(JsonToken.FIELD_NAME) || in.hasToken(JsonToken.END_OBJECT)) {
-        copy.writeStartObject();
-        depth++;
-      }
       for (JsonToken next = in.currentToken();
           next != null;
           next = depth == 0 ? null : in.nextToken()) {

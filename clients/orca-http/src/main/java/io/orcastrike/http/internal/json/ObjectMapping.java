@@ -1,80 +1,50 @@
 package io.orcastrike.http.internal.json;
 
-import io.orcastrike.api.Row;
-import io.orcastrike.api.Secret;
-import io.orcastrike.shaded.jackson.core.JsonGenerator;
-import io.orcastrike.shaded.jackson.core.JsonParser;
-import io.orcastrike.shaded.jackson.core.JsonProcessingException;
-import io.orcastrike.shaded.jackson.databind.BeanDescription;
-import io.orcastrike.shaded.jackson.databind.DeserializationFeature;
-import io.orcastrike.shaded.jackson.databind.JavaType;
-import io.orcastrike.shaded.jackson.databind.JsonMappingException;
-import io.orcastrike.shaded.jackson.databind.JsonSerializer;
-import io.orcastrike.shaded.jackson.databind.ObjectMapper;
-import io.orcastrike.shaded.jackson.databind.ObjectReader;
-import io.orcastrike.shaded.jackson.databind.SerializationConfig;
-import io.orcastrike.shaded.jackson.databind.SerializationFeature;
-import io.orcastrike.shaded.jackson.databind.SerializerProvider;
-import io.orcastrike.shaded.jackson.databind.cfg.CoercionAction;
-import io.orcastrike.shaded.jackson.databind.cfg.CoercionInputShape;
-import io.orcastrike.shaded.jackson.databind.cfg.MutableCoercionConfig;
-import io.orcastrike.shaded.jackson.databind.json.JsonMapper;
-import io.orcastrike.shaded.jackson.databind.module.SimpleModule;
-import io.orcastrike.shaded.jackson.databind.ser.BeanSerializerModifier;
-import io.orcastrike.shaded.jackson.databind.ser.std.StdKeySerializers;
-import io.orcastrike.shaded.jackson.databind.type.LogicalType;
-import io.orcastrike.shaded.jackson.databind.type.TypeFactory;
-import io.orcastrike.shaded.jackson.databind.util.LRUMap;
-import io.orcastrike.shaded.jackson.databind.util.LookupCache;
-import io.orcastrike.shaded.jackson.datatype.jdk8.Jdk8Module;
-import io.orcastrike.shaded.jackson.datatype.jsr310.JavaTimeModule;
-import java.io.IOException;
-import java.util.Collection;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.orcastrike.http.internal.json.Jackson.Source;
+import io.orcastrike.http.internal.json.Jackson.UnfitException;
+import java.lang.annotation.Annotation;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The built-in mapper. Its caches refer to a test's classes, so each client has its own, and shares
- * none with the rest of the process.
+ * The built-in mapper. It gives each value, as a whole, to the first Jackson that has no
+ * {@linkplain Jackson#objection objection} to a class in it:
+ *
+ * <ol>
+ *   <li>the test's Jackson 3;
+ *   <li>the test's Jackson 2;
+ *   <li>Orca's private copy;
+ *   <li>a Jackson that is old, relocated, or only lent to the test.
+ * </ol>
+ *
+ * <p>Its caches refer to a test's classes, so each client has its own, and shares none with the
+ * rest of the process.
  *
  * <p>Safe for use by many threads.
  */
 public final class ObjectMapping {
-  private final ObjectMapper mapper =
-      JsonMapper.builder()
-          .typeFactory(TypeFactory.defaultInstance().withCache(typeCache()))
-          .annotationIntrospector(new TestAnnotations())
-          .addModule(new JavaTimeModule())
-          .addModule(new Jdk8Module())
-          .addModule(
-              new SimpleModule()
-                  .addSerializer(Secret.class, new SecretSerializer())
-                  .addSerializer(Row.class, new RowSerializer())
-                  .setSerializerModifier(new KeyCheck()))
-          .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
-          .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
-          .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
-          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-          .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
-          .withCoercionConfig(LogicalType.Integer, ObjectMapping::rejectEmptyString)
-          .withCoercionConfig(LogicalType.Float, ObjectMapping::rejectEmptyString)
-          .withCoercionConfig(LogicalType.Boolean, ObjectMapping::rejectEmptyString)
-          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-          .build();
+  /**
+   * Has the test's Jackson for classes of the JDK, such as a {@code Locale} or an {@code Optional}.
+   */
+  private final @Nullable ClassLoader context = Thread.currentThread().getContextClassLoader();
 
-  /** Not for objects, where the feature would reject missing properties, too. */
-  private final ObjectReader ofPrimitives =
-      mapper.reader(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
+  private final Map<Class<?>, List<Supplier<Jackson>>> orders = new ConcurrentHashMap<>();
+  private final Map<Place, Optional<TestJackson>> ofTests = new ConcurrentHashMap<>();
+  private volatile @Nullable PrivateJackson copy;
 
-  private static void rejectEmptyString(MutableCoercionConfig config) {
-    config.setCoercion(CoercionInputShape.EmptyString, CoercionAction.Fail);
-  }
-
-  private static LookupCache<Object, JavaType> typeCache() {
-    return new LRUMap<>(16, TypeFactory.DEFAULT_MAX_CACHE_SIZE);
-  }
+  /** Where a Jackson may be, such as below the package {@code "tools.jackson."} of a loader. */
+  private record Place(ClassLoader loader, String root) {}
 
   /**
    * Returns an object as JSON.
@@ -82,11 +52,7 @@ public final class ObjectMapping {
    * @throws JsonException if it cannot be written
    */
   public String write(Object value) {
-    try {
-      return mapper.writeValueAsString(value);
-    } catch (JsonProcessingException e) {
-      throw failed(e);
-    }
+    return convert(value.getClass(), jackson -> jackson.write(value));
   }
 
   /**
@@ -95,88 +61,92 @@ public final class ObjectMapping {
    * @throws JsonException if the text does not fit the type
    */
   public <T> @Nullable T read(String json, Class<T> type) {
-    try {
-      return hasPrimitives(type)
-          ? ofPrimitives.forType(type).readValue(json)
-          : mapper.readValue(json, type);
-    } catch (JsonProcessingException e) {
-      throw failed(e);
+    byte[] bytes = json.getBytes(UTF_8);
+    return read(new Source(bytes, 0, bytes.length, true), type);
+  }
+
+  <T> @Nullable T read(Source json, Class<T> type) {
+    return this.<@Nullable T>convert(type, jackson -> jackson.read(json, type));
+  }
+
+  /** A class that no field declares, such as a subclass, shows only during the conversion. */
+  private <T extends @Nullable Object> T convert(Class<?> type, Function<Jackson, T> conversion) {
+    List<Supplier<Jackson>> order = orders.get(type);
+    if (order == null) {
+      order = orderFor(type);
+      orders.put(type, order);
     }
-  }
-
-  /** Reads the value at a parser's current token. */
-  <T> @Nullable T read(JsonParser in, Class<T> type) throws IOException {
-    return hasPrimitives(type) ? ofPrimitives.readValue(in, type) : mapper.readValue(in, type);
-  }
-
-  private static boolean hasPrimitives(Class<?> type) {
-    return (type.isArray() ? type.componentType() : type).isPrimitive();
-  }
-
-  private static JsonException failed(JsonProcessingException e) {
-    if (e.getCause() instanceof JsonException key) {
-      return key; // Jackson's path would show the key
-    }
-    StringBuilder place = new StringBuilder();
-    if (e instanceof JsonMappingException mapping) {
-      for (JsonMappingException.Reference step : mapping.getPath()) {
-        place
-            .append('/')
-            .append(step.getFieldName() == null ? step.getIndex() : step.getFieldName());
+    Set<String> objections = Set.of();
+    for (Supplier<Jackson> each : order) {
+      try {
+        return conversion.apply(each.get());
+      } catch (UnfitException e) {
+        objections = new LinkedHashSet<>(objections);
+        objections.add(String.valueOf(e.getMessage()));
       }
     }
-    return new JsonException(place.toString(), e.getOriginalMessage());
+    throw new JsonException("", String.join("; ", objections));
   }
 
-  /** Rejects map keys whose {@code toString()} would be sent, which may show ignored fields. */
-  private static final class KeyCheck extends BeanSerializerModifier {
-    private static final long serialVersionUID = 1;
-
-    @Override
-    public JsonSerializer<?> modifyKeySerializer(
-        SerializationConfig config, JavaType type, BeanDescription bean, JsonSerializer<?> found) {
-      if (!(found instanceof StdKeySerializers.Default standard)) {
-        return found;
+  /** Puts the first Jackson in front that fits all declared classes, even those of null fields. */
+  private List<Supplier<Jackson>> orderFor(Class<?> type) {
+    Class<?> element = type.isArray() ? type.componentType() : type;
+    ClassLoader loader = Classes.isOfTest(element) ? element.getClassLoader() : context;
+    if (loader == null || isScalar(element)) {
+      return List.of(this::copy);
+    }
+    Set<Class<?>> classes = Classes.within(type);
+    List<TestJackson> found =
+        roots(classes)
+            .map(root -> new Place(loader, root))
+            .flatMap(
+                place ->
+                    ofTests
+                        .computeIfAbsent(place, _ -> TestJackson.find(loader, place.root()))
+                        .stream())
+            .toList();
+    List<Supplier<Jackson>> order = new ArrayList<>();
+    found.stream().filter(TestJackson::isPreferred).forEach(each -> order.add(() -> each));
+    order.add(this::copy);
+    found.stream().filter(each -> !each.isPreferred()).forEach(each -> order.add(() -> each));
+    for (int i = 0; i < order.size(); i++) {
+      Jackson candidate = order.get(i).get();
+      if (classes.stream().allMatch(each -> candidate.objection(each).isEmpty())) {
+        order.addFirst(order.remove(i));
+        break;
       }
-      return new JsonSerializer<Object>() {
-        @Override
-        public void serialize(Object key, JsonGenerator to, SerializerProvider provider)
-            throws IOException {
-          if (!isPlain(key)) {
-            throw new JsonException(
-                "",
-                "%s cannot be a map key: use a string, or annotate a method with @JsonKey"
-                    .formatted(key.getClass().getName()));
-          }
-          standard.serialize(key, to, provider);
-        }
-      };
     }
-
-    private static boolean isPlain(Object key) {
-      boolean isContainer =
-          key instanceof Collection
-              || key instanceof Map
-              || key instanceof Map.Entry
-              || key instanceof Optional;
-      return key instanceof Enum
-          || (!isContainer && key.getClass().getPackageName().startsWith("java."));
-    }
+    return List.copyOf(order);
   }
 
-  private static final class RowSerializer extends JsonSerializer<Row> {
-    @Override
-    public void serialize(Row row, JsonGenerator to, SerializerProvider provider)
-        throws IOException {
-      Json.writeRow(to, row);
-    }
+  /** Every Jackson converts these alike. */
+  private static boolean isScalar(Class<?> type) {
+    return type.isPrimitive()
+        || type == String.class
+        || type == Boolean.class
+        || (Number.class.isAssignableFrom(type) && !Classes.isOfTest(type));
   }
 
-  private static final class SecretSerializer extends JsonSerializer<Secret> {
-    @Override
-    public void serialize(Secret secret, JsonGenerator to, SerializerProvider provider)
-        throws IOException {
-      to.writeString(secret.reveal());
+  /** Returns the packages of Jackson 3 and 2, and of any relocated one that the classes use. */
+  private static Stream<String> roots(Set<Class<?>> classes) {
+    Stream<String> used =
+        classes.stream()
+            .flatMap(
+                type ->
+                    Stream.<Class<?>>concat(
+                        Stream.of(type),
+                        Classes.annotations(type).stream().map(Annotation::annotationType)))
+            .flatMap(type -> AnnotationTranslator.foreignBase(type).stream())
+            .map(base -> base.getName().substring(0, base.getName().lastIndexOf("databind.")));
+    return Stream.concat(Stream.of(TestJackson.VERSION_3, TestJackson.VERSION_2), used).distinct();
+  }
+
+  private PrivateJackson copy() {
+    PrivateJackson known = copy;
+    if (known == null) {
+      known = new PrivateJackson(); // threads that race make one each, which does no harm
+      copy = known;
     }
+    return known;
   }
 }

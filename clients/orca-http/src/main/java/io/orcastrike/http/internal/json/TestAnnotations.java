@@ -1,17 +1,12 @@
 package io.orcastrike.http.internal.json;
 
-import io.orcastrike.http.internal.json.AnnotationTranslator.UntranslatableException;
+import io.orcastrike.http.internal.json.Jackson.UnfitException;
 import io.orcastrike.shaded.jackson.annotation.JacksonAnnotationsInside;
-import io.orcastrike.shaded.jackson.annotation.JsonAnyGetter;
-import io.orcastrike.shaded.jackson.annotation.JsonAnySetter;
-import io.orcastrike.shaded.jackson.annotation.JsonMerge;
-import io.orcastrike.shaded.jackson.annotation.JsonUnwrapped;
 import io.orcastrike.shaded.jackson.databind.cfg.MapperConfig;
 import io.orcastrike.shaded.jackson.databind.introspect.Annotated;
 import io.orcastrike.shaded.jackson.databind.introspect.AnnotatedClass;
 import io.orcastrike.shaded.jackson.databind.introspect.AnnotatedField;
 import io.orcastrike.shaded.jackson.databind.introspect.AnnotatedMember;
-import io.orcastrike.shaded.jackson.databind.introspect.AnnotatedWithParams;
 import io.orcastrike.shaded.jackson.databind.introspect.AnnotationMap;
 import io.orcastrike.shaded.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import java.io.IOException;
@@ -19,23 +14,19 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.annotation.Annotation;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lets Orca's private Jackson see the annotations of a test's Jackson 2 or 3. A class that needs
- * code written for the test's Jackson, such as a custom serializer or the Kotlin module, is left to
- * that Jackson. No annotation is ignored: it applies, or mapping fails.
+ * code written for the test's Jackson, such as a custom serializer or the Kotlin module, is
+ * rejected. No annotation is ignored: it applies, or mapping fails.
  *
  * <p>Safe for use by many threads.
  */
@@ -100,64 +91,55 @@ final class TestAnnotations extends JacksonAnnotationIntrospector {
 
   @Override
   public @Nullable Object findSerializer(Annotated on) {
-    TestJackson other = on instanceof AnnotatedClass type ? otherJackson(type) : null;
-    return other == null ? super.findSerializer(on) : other.serializer();
+    requireFit(on);
+    return super.findSerializer(on);
   }
 
   @Override
   public @Nullable Object findDeserializer(Annotated on) {
-    TestJackson other = on instanceof AnnotatedClass type ? otherJackson(type) : null;
-    return other == null ? super.findDeserializer(on) : other.deserializer(on.getRawType());
+    requireFit(on);
+    return super.findDeserializer(on);
   }
 
-  /** Returns the Jackson that a class needs, or null if Orca's will do. */
-  private @Nullable TestJackson otherJackson(AnnotatedClass type) {
-    Optional<Class<?>> base = AnnotationTranslator.foreignBase(type.getRawType());
-    if (base.isPresent()) { // such as a JsonNode
-      return new TestJackson(base.get());
-    }
-    if (needsKotlinModule(type.getRawType())) {
-      return TestJackson.forKotlin(type.getRawType());
-    }
-    Optional<Class<?>> tree = // that is filled or written in place, and not as one value
-        parts(type)
-            .filter(part -> annotations(part).anyMatch(TestAnnotations::worksInPlace))
-            .flatMap(part -> AnnotationTranslator.foreignBase(part.getRawType()).stream())
-            .findFirst();
-    if (tree.isPresent()) {
-      return new TestJackson(tree.get());
-    }
-    // The test's own annotations may bundle those of Jackson.
-    Stream.concat(
-            AnnotationTranslator.hierarchy(type.getRawType()),
-            parts(type).flatMap(this::annotations).map(Annotation::annotationType))
-        .distinct()
-        .forEach(TestAnnotations::requireAnnotationClasses);
-    try {
-      parts(type)
-          .flatMap(this::annotations)
+  private static void requireFit(Annotated on) {
+    if (on instanceof AnnotatedClass) {
+      Class<?> type = on.getRawType();
+      Optional<String> objection = objection(type);
+      if (objection.isPresent()) {
+        throw new UnfitException(objection.get());
+      }
+      Set<Annotation> annotations = Classes.annotations(type);
+      // The test's own annotations may bundle those of Jackson.
+      Stream.concat(
+              AnnotationTranslator.hierarchy(type),
+              annotations.stream()
+                  .map(Annotation::annotationType)
+                  .filter(each -> !AnnotationTranslator.isForeign(each)))
+          .distinct()
+          .forEach(TestAnnotations::requireAnnotationClasses);
+      annotations.stream()
           .filter(AnnotationTranslator::isForeign)
           .forEach(AnnotationTranslator::translate);
-      return null;
-    } catch (UntranslatableException e) {
-      if (AnnotationTranslator.foreignBase(e.obstacle).isEmpty()) {
-        throw e;
-      }
-      return new TestJackson(e.obstacle);
     }
   }
 
-  private static boolean worksInPlace(Annotation annotation) {
-    return Stream.of(JsonAnySetter.class, JsonAnyGetter.class, JsonUnwrapped.class, JsonMerge.class)
-        .anyMatch(type -> is(annotation, type));
-  }
-
-  /** Kotlin's enums and containers, such as that of {@code emptyList()}, work as Java's do. */
-  private static boolean needsKotlinModule(Class<?> type) {
-    return Stream.of(Enum.class, Collection.class, Map.class)
-            .noneMatch(plain -> plain.isAssignableFrom(type))
-        && Stream.of(type.getDeclaredAnnotations())
-            .anyMatch(each -> each.annotationType().getName().equals("kotlin.Metadata"));
+  /** Returns why a class needs the test's own Jackson, if it does. */
+  static Optional<String> objection(Class<?> type) {
+    if (AnnotationTranslator.foreignBase(type).isPresent()) { // such as a JsonNode
+      return Optional.of(type.getName() + " needs the Jackson that it belongs to");
+    }
+    for (Annotation each : Classes.annotations(type)) {
+      try {
+        if (AnnotationTranslator.isForeign(each)) {
+          AnnotationTranslator.translate(each);
+        }
+      } catch (UnfitException e) {
+        return Optional.of(e.getMessage());
+      } catch (IllegalArgumentException e) {
+        // No other Jackson is known to help, so converting the class reports it.
+      }
+    }
+    return Classes.withoutKotlin(type);
   }
 
   /**
@@ -209,22 +191,6 @@ final class TestAnnotations extends JacksonAnnotationIntrospector {
     } catch (ClassNotFoundException e) {
       return false;
     }
-  }
-
-  /** Returns a class and everything in it that can be annotated. */
-  private static Stream<Annotated> parts(AnnotatedClass type) {
-    List<Annotated> parts = new ArrayList<>(List.of(type));
-    type.fields().forEach(parts::add);
-    List<AnnotatedWithParams> callables = new ArrayList<>(type.getConstructors());
-    callables.addAll(type.getFactoryMethods());
-    type.memberMethods().forEach(callables::add);
-    for (AnnotatedWithParams callable : callables) {
-      parts.add(callable);
-      IntStream.range(0, callable.getParameterCount())
-          .mapToObj(callable::getParameter)
-          .forEach(parts::add);
-    }
-    return parts.stream();
   }
 
   /** Returns the annotations, inherited and bundled ones included, the most specific first. */
