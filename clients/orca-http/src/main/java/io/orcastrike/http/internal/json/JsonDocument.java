@@ -75,8 +75,12 @@ public final class JsonDocument {
   }
 
   private @Nullable Source whole() throws IOException {
+    Source whole = new Source(body, 0, body.length, true);
+    if (body.length > 0 && (body[0] == '{' || body[0] == '[')) {
+      return whole;
+    }
     try (JsonParser in = root.open()) {
-      return in.hasToken(JsonToken.VALUE_NULL) ? null : new Source(body, 0, body.length, true);
+      return in.hasToken(JsonToken.VALUE_NULL) ? null : whole;
     }
   }
 

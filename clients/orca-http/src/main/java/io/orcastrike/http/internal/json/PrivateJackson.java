@@ -29,7 +29,9 @@ import io.orcastrike.shaded.jackson.datatype.jdk8.Jdk8Module;
 import io.orcastrike.shaded.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +63,9 @@ final class PrivateJackson implements Jackson {
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
           .build();
 
+  private final Map<Class<?>, ObjectReader> ofWhole = new ConcurrentHashMap<>();
+  private final Map<Class<?>, ObjectReader> ofPart = new ConcurrentHashMap<>();
+
   private static void rejectEmptyString(MutableCoercionConfig config) {
     config.setCoercion(CoercionInputShape.EmptyString, CoercionAction.Fail);
   }
@@ -85,13 +90,11 @@ final class PrivateJackson implements Jackson {
 
   @Override
   public <T> @Nullable T read(Source json, Class<T> type) {
-    ObjectReader reader = mapper.readerFor(type);
-    if (hasPrimitives(type)) { // for objects, the feature would reject missing properties too
-      reader = reader.with(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES);
-    }
-    if (json.isWhole()) {
-      reader = reader.with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
-    }
+    ObjectReader reader =
+        json.isWhole()
+            ? ofWhole.computeIfAbsent(
+                type, _ -> readerFor(type).with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS))
+            : ofPart.computeIfAbsent(type, this::readerFor);
     try {
       return reader.readValue(json.bytes(), json.from(), json.length());
     } catch (JsonProcessingException e) {
@@ -101,8 +104,11 @@ final class PrivateJackson implements Jackson {
     }
   }
 
-  private static boolean hasPrimitives(Class<?> type) {
-    return (type.isArray() ? type.componentType() : type).isPrimitive();
+  /** For an object, the feature on primitives would reject missing properties too. */
+  private ObjectReader readerFor(Class<?> type) {
+    return (type.isArray() ? type.componentType() : type).isPrimitive()
+        ? mapper.readerFor(type).with(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+        : mapper.readerFor(type);
   }
 
   private static JsonException failed(JsonProcessingException e) {

@@ -134,7 +134,7 @@ final class TestAnnotations extends JacksonAnnotationIntrospector {
           AnnotationTranslator.translate(each);
         }
       } catch (UnfitException e) {
-        return Optional.of(e.getMessage());
+        return Optional.of(String.valueOf(e.getMessage()));
       } catch (IllegalArgumentException e) {
         // No other Jackson is known to help, so converting the class reports it.
       }
