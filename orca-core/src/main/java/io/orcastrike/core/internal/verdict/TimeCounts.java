@@ -20,27 +20,41 @@ final class TimeCounts {
   /** Each doubling of the time has 2 to the power of this many buckets. */
   private static final int BITS = 6;
 
-  private static final int FIRST = bucket(FLOOR_MICROS);
+  /** An entry has its bucket above this many bits, and its count in them. */
+  private static final int COUNT_BITS = 51;
 
-  private long[] counts = {};
+  private static final long COUNT_MASK = (1L << COUNT_BITS) - 1;
+
+  /** The buckets that have calls, in ascending order. So slow calls take no more room than fast. */
+  private long[] entries = {};
+
   private long total;
   private double sumMicros;
 
   void add(long micros, long count) {
-    int index = bucket(Math.max(FLOOR_MICROS, micros)) - FIRST;
-    grow(index + 1);
-    counts[index] += count;
+    addTo(bucket(Math.max(FLOOR_MICROS, micros)), count);
     total += count;
     sumMicros += (double) micros * count;
   }
 
   void add(TimeCounts other) {
-    grow(other.counts.length);
-    for (int i = 0; i < other.counts.length; i++) {
-      counts[i] += other.counts[i];
+    for (long entry : other.entries) {
+      addTo((int) (entry >> COUNT_BITS), entry & COUNT_MASK);
     }
     total += other.total;
     sumMicros += other.sumMicros;
+  }
+
+  private void addTo(int bucket, long count) {
+    long empty = (long) bucket << COUNT_BITS;
+    int found = Arrays.binarySearch(entries, empty);
+    int at = found < 0 ? -found - 1 : found;
+    if (at == entries.length || entries[at] >> COUNT_BITS != bucket) {
+      entries = Arrays.copyOf(entries, entries.length + 1);
+      System.arraycopy(entries, at, entries, at + 1, entries.length - at - 1);
+      entries[at] = empty;
+    }
+    entries[at] = empty + Math.min((entries[at] & COUNT_MASK) + count, COUNT_MASK);
   }
 
   /** Returns the mean of the true times, to which the floor does not apply. */
@@ -55,19 +69,13 @@ final class TimeCounts {
   /** Returns the time at a percentile in microseconds, rounded down; the floor if there is none. */
   long percentile(int percent) {
     long seen = 0;
-    for (int i = 0; i < counts.length; i++) {
-      seen += counts[i];
+    for (long entry : entries) {
+      seen += entry & COUNT_MASK;
       if (100 * seen >= percent * total) {
-        return Math.max(FLOOR_MICROS, lowest(FIRST + i));
+        return Math.max(FLOOR_MICROS, lowest((int) (entry >> COUNT_BITS)));
       }
     }
     return FLOOR_MICROS;
-  }
-
-  private void grow(int length) {
-    if (counts.length < length) {
-      counts = Arrays.copyOf(counts, length);
-    }
   }
 
   private static int bucket(long micros) {
