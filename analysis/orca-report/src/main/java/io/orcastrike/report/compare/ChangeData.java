@@ -15,4 +15,8 @@ record ChangeData(
   ChangeData rated(Comparison.Outcome other) {
     return new ChangeData(key, kind, figure, before, after, allowed, other);
   }
+
+  ChangeData allowing(double other) {
+    return new ChangeData(key, kind, figure, before, after, other, outcome);
+  }
 }

@@ -9,6 +9,7 @@ import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.RunReport;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.DoublePredicate;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
@@ -33,6 +34,9 @@ final class FigureComparer {
 
   /** The smallest relative change in error rate that matters. */
   private static final double MIN_MORE_ERRORS = 0.1;
+
+  /** Slower builds raise both the level and the allowance, so a time also has this limit. */
+  private static final double MAX_DRIFT = 2;
 
   /** A time has no allowance if not even this multiple would be significant. */
   private static final double MAX_FACTOR = 100;
@@ -60,6 +64,19 @@ final class FigureComparer {
   record Rating(ChangeData change, Outcome tendency) {
     Rating withoutGain() {
       return new Rating(change.rated(atBestNoise(change.outcome())), atBestNoise(tendency));
+    }
+
+    /** Returns this rating with no higher an allowed value than another has. */
+    Rating limitedBy(Rating other) {
+      double allowed = other.change.allowed();
+      if (Double.isNaN(allowed)
+          || allowed >= change.allowed()
+          || change.outcome() == Outcome.WORSE) {
+        return this;
+      }
+      return other.change.outcome() == Outcome.WORSE
+          ? other
+          : new Rating(change.allowing(allowed), tendency);
     }
 
     private static Outcome atBestNoise(Outcome outcome) {
@@ -112,8 +129,8 @@ final class FigureComparer {
 
   Optional<Rating> latency(Selector key, double percent, double deviations) {
     Percentile figure = new Percentile(key, Kind.LATENCY, percent, settings.minDifferenceMicros());
-    return pair(run -> run.millis(key, percent))
-        .map(pair -> rate(figure, pair, run -> run.times(key, percent), deviations));
+    return time(
+        figure, run -> run.millis(key, percent), run -> run.times(key, percent), deviations);
   }
 
   /** Rates a custom distribution as a time. Only its name can tell its unit. */
@@ -126,8 +143,26 @@ final class FigureComparer {
             percent,
             isMillis ? settings.minDifferenceMicros() : 1e3 * MIN_OF_LIMIT * limit);
     Function<RunSamples, LatencySample> values = run -> run.values(name, percent, isMillis);
-    return pair(run -> values.apply(run).percentile(percent))
-        .map(pair -> rate(figure, pair, values, deviations));
+    return time(figure, run -> values.apply(run).percentile(percent), values, deviations);
+  }
+
+  /** Rates a time against its level or, if that allows less, against its {@link History#anchor}. */
+  private Optional<Rating> time(
+      Percentile figure,
+      ToDoubleFunction<RunSamples> value,
+      Function<RunSamples, LatencySample> sample,
+      double deviations) {
+    return pair(value)
+        .map(
+            pair -> {
+              Rating ofLevel = rate(figure, pair, sample, deviations);
+              OptionalInt anchor = history.anchor(allBefore.stream().mapToDouble(value).toArray());
+              if (anchor.isEmpty()) {
+                return ofLevel;
+              }
+              Pair first = new Pair(allBefore.get(anchor.getAsInt()), pair.is(), MAX_DRIFT);
+              return ofLevel.limitedBy(rate(figure, first, sample, deviations));
+            });
   }
 
   /** Rates latency that grows during the run, as with a leaking or overloaded target. */

@@ -4,6 +4,7 @@ import io.orcastrike.result.RunReport;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
@@ -78,6 +79,19 @@ final class History {
     }
     List<Integer> peers = best(known.subList(from, known.size()), values);
     return Optional.of(new Level(median(peers), peers, changes(known, values)));
+  }
+
+  /**
+   * Returns the index of the oldest run with a figure since the last accepted one, as long as those
+   * runs are too few for a level that a gradual slowdown cannot raise.
+   *
+   * @param values as for {@link #level}
+   */
+  OptionalInt anchor(double[] values) {
+    int first = Math.max(firstAtLoad, runs.size() - sinceAccepted().size());
+    int[] known =
+        IntStream.range(first, values.length).filter(run -> Double.isFinite(values[run])).toArray();
+    return known.length < RUNS_PER_LEVEL ? IntStream.of(known).findFirst() : OptionalInt.empty();
   }
 
   /** Returns the runs in a row that have the lowest median, sorted by value. */

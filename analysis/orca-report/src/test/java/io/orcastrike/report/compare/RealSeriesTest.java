@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -88,6 +89,39 @@ class RealSeriesTest {
         .allSatisfy(
             change ->
                 assertThat(change.allowed() / change.before()).isCloseTo(factor, within(0.005)));
+  }
+
+  /** The last build is judged. Those before it have passed, and the marked one was accepted. */
+  @ParameterizedTest
+  @CsvSource({
+    "500 850 1600, WORSE",
+    "100 170 320, WORSE",
+    "500 850 990, NOISE",
+    "500 850 990 990 1010, WORSE",
+    "500 850 *1600 1650, NOISE",
+    "500 *1000 1700 2100, WORSE",
+    "0.5 1 1.5, NOISE", // less than 5 ms
+    "100 190 190 190 190 190 190 190 205, WORSE",
+    "100 190 190 190 190 190 190 190 190 205, NOISE"
+  })
+  void allowsAtMostTwiceTheOldestOfFewerThanNineRuns(String builds, Comparison.Outcome outcome) {
+    List<RunReport> runs = new ArrayList<>();
+    Set<String> accepted = new HashSet<>();
+    for (String build : builds.split(" ", -1)) {
+      RunReport run = run("search:p50", build.replace("*", ""), 0, 1);
+      String id = "run " + runs.size();
+      runs.add(
+          RunReportData.toBuilder(run)
+              .info(RunInfoData.toBuilder(run.info()).runId(id).build())
+              .build());
+      if (build.startsWith("*")) {
+        accepted.add(id);
+      }
+    }
+    RunReport last = runs.removeLast();
+
+    assertThat(RunComparer.history(runs, accepted, last, CompareSettings.DEFAULT).outcome())
+        .isEqualTo(outcome);
   }
 
   @Test
