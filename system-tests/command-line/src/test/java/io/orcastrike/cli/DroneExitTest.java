@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,29 @@ class DroneExitTest {
       assertThat(result.reasons()).as(drone.err()).contains(reason);
       assertThat(result.verdict()).isEqualTo(verdict);
       assertThat(drone.awaitEnd()).as(drone.err()).isEqualTo(5);
+    }
+  }
+
+  /** The test swallows the error, as a library may, and the heap has room again at once. */
+  @Test
+  void servesOnAfterASwallowedErrorButExitsIfItThenLosesItsConnection() throws Exception {
+    String prepare = "try { askTooMuch(); } catch (OutOfMemoryError e) {}";
+    Files.writeString(
+        folder.resolve("Faulty.java"),
+        SOURCE.formatted("", prepare).replace("ofHours(1)", "ofSeconds(1)"));
+    try (SwarmProcesses swarm = new SwarmProcesses(folder, PATIENT)) {
+      swarm.add("d1", Map.of("JDK_JAVA_OPTIONS", "-Djava.io.tmpdir=" + folder), "--accept-inline");
+      swarm.leads("Faulty.java");
+      SwarmProcess drone = swarm.drones().getFirst();
+      for (int run = 0; run < 2; run++) {
+        SwarmProcess leader = swarm.lead("--quorum", "1", "--swarm-size", "1", "--max-lag", "1h");
+        assertThat(SwarmResult.of(leader).verdict()).as(drone.err()).isEqualTo("PASSED");
+      }
+
+      swarm.killRedis();
+
+      assertThat(drone.awaitEnd()).as(drone.err()).isEqualTo(5);
+      assertThat(drone.err()).contains("ran out of memory (and has been out of service since)");
     }
   }
 }

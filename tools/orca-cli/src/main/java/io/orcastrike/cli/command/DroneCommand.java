@@ -175,7 +175,7 @@ public final class DroneCommand implements Callable<Integer> {
       }
       console.screen().line("may run " + places.describe(acceptInline));
       console.screen().line("may send load " + limits);
-      return serve(builder);
+      return serve(builder, heartbeat);
     }
   }
 
@@ -186,7 +186,8 @@ public final class DroneCommand implements Callable<Integer> {
     console.screen().line("warning: " + problem + "; " + remedy);
   }
 
-  private int serve(DroneBuilder builder) throws CliException, InterruptedException {
+  private int serve(DroneBuilder builder, LivenessMonitor heartbeat)
+      throws CliException, InterruptedException {
     SwarmDrone drone;
     try {
       drone = builder.start();
@@ -194,7 +195,8 @@ public final class DroneCommand implements Callable<Integer> {
       throw new CliException(
           Verdict.NO_QUORUM, "cannot subscribe to the swarm: " + e.getMessage(), e);
     }
-    try (DroneGuard guard = DroneGuard.begin(drone, finishWithin, console.screen())) {
+    try (DroneGuard guard =
+        DroneGuard.begin(drone, heartbeat::heartbeats, finishWithin, console.screen())) {
       console.screen().line("waiting for runs on " + Commands.quote(String.valueOf(swarms.on)));
       Duration max = runWithin;
       if (max != null) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.orcastrike.cli.terminal.Screen;
 import io.orcastrike.core.SwarmDrone;
+import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.core.internal.system.FullHeap;
 import io.orcastrike.result.Verdict;
 import java.io.FileDescriptor;
@@ -13,6 +14,7 @@ import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,10 @@ import org.jspecify.annotations.Nullable;
 public final class DroneGuard implements AutoCloseable {
   private static final long PAUSE_NANOS = Duration.ofMillis(250).toNanos();
   private static final int ATTEMPTS_TO_REPORT = 4;
+
+  /** 20 s, in which a transport that still works tries several times to reconnect. */
+  private static final int MAX_LOOKS_OUT_OF_SERVICE = 80;
+
   private static final int EXIT_CODE = Verdict.NOT_COMPLETED.exitCode();
   private static final long HEAP = Runtime.getRuntime().maxMemory();
 
@@ -32,6 +38,7 @@ public final class DroneGuard implements AutoCloseable {
   private static final String OUT_OF_MEMORY = "it ran out of memory (%s)" + FullHeap.advice();
 
   private final SwarmDrone drone;
+  private final BooleanSupplier isInService;
   private final Screen screen;
   private final Signals signals = new Signals();
   private final Thread exitHook = new Thread(() -> halt(null), "orca-drone-exit");
@@ -47,10 +54,11 @@ public final class DroneGuard implements AutoCloseable {
   private final byte[] notice = "the drone is out of memory%n".formatted().getBytes(US_ASCII);
 
   private volatile @Nullable Verdict signal;
-  private volatile @Nullable OutOfMemoryError outOfMemory;
+  private volatile @Nullable Throwable outOfMemory;
   private volatile boolean closed;
 
-  private DroneGuard(SwarmDrone drone, Screen screen) {
+  private DroneGuard(SwarmDrone drone, BooleanSupplier isInService, Screen screen) {
+    this.isInService = isInService;
     this.drone = drone;
     this.screen = screen;
   }
@@ -58,10 +66,12 @@ public final class DroneGuard implements AutoCloseable {
   /**
    * Guards the process until the guard is closed.
    *
+   * @param isInService tells whether the drone is connected, and reads its messages
    * @param finishWithin how long the current run may continue after a signal
    */
-  public static DroneGuard begin(SwarmDrone drone, Duration finishWithin, Screen screen) {
-    DroneGuard guard = new DroneGuard(drone, screen);
+  public static DroneGuard begin(
+      SwarmDrone drone, BooleanSupplier isInService, Duration finishWithin, Screen screen) {
+    DroneGuard guard = new DroneGuard(drone, isInService, screen);
     guard.signals.listen((name, verdict) -> guard.drain(verdict, finishWithin));
     Runtime.getRuntime().addShutdownHook(guard.exitHook);
     guard.installHandler();
@@ -102,16 +112,27 @@ public final class DroneGuard implements AutoCloseable {
    * Halts when a thread has died for lack of memory. Provokes such an error when the heap is full,
    * since the test's own threads may swallow theirs. The JVM clears soft references before it runs
    * out of memory.
+   *
+   * <p>A library may swallow such an error too, and be left broken when the heap has room again. So
+   * a drone whose heap was once full also halts if it is out of service for long.
    */
   private void watchHeap() {
     SoftReference<byte[]> block = new SoftReference<>(new byte[BLOCK_BYTES]);
+    OutOfMemoryError damage = new OutOfMemoryError("and has been out of service since");
+    boolean wasFull = false;
+    int looksOutOfService = 0;
     while (!closed) {
       LockSupport.parkNanos(PAUSE_NANOS);
       haltIfOutOfMemory();
       try {
         installHandler();
         if (block.get() == null) {
+          wasFull = true;
           block = new SoftReference<>(new byte[BLOCK_BYTES]);
+        }
+        looksOutOfService = wasFull && !isInService.getAsBoolean() ? looksOutOfService + 1 : 0;
+        if (looksOutOfService > MAX_LOOKS_OUT_OF_SERVICE) {
+          halt(damage);
         }
       } catch (OutOfMemoryError e) {
         halt(e);
@@ -139,9 +160,9 @@ public final class DroneGuard implements AutoCloseable {
 
     @Override
     public void uncaughtException(Thread thread, Throwable thrown) {
-      if (thrown instanceof OutOfMemoryError error) {
+      if (Shortage.isOfMemory(thrown)) {
         // The heap watcher halts the process: a virtual thread may never run again if it pauses.
-        outOfMemory = error;
+        outOfMemory = thrown;
         ExitDeadline.set(EXIT_CODE);
       } else if (next != null) {
         next.uncaughtException(thread, thrown);
@@ -158,12 +179,12 @@ public final class DroneGuard implements AutoCloseable {
     }
   }
 
-  private static String reason(@Nullable OutOfMemoryError error) {
+  private static String reason(@Nullable Throwable error) {
     return error == null ? ExitGuard.EXIT : OUT_OF_MEMORY.formatted(error.getMessage());
   }
 
   /** Ends the process because of an error or, without one, because of {@code System.exit}. */
-  private synchronized void halt(@Nullable OutOfMemoryError error) {
+  private synchronized void halt(@Nullable Throwable error) {
     try {
       ExitDeadline.set(EXIT_CODE);
       if (error != null) {
