@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class Visits implements LoadTest {
   private static final boolean LOGS_OUT = "logs-users-out".equals(System.getenv("SHOP_BEHAVIOUR"));
   private static final boolean EXPIRES = "expires-tokens".equals(System.getenv("SHOP_BEHAVIOUR"));
+  private static final boolean ORDERS = "crashes-quickly".equals(System.getenv("SHOP_BEHAVIOUR"));
   private static final long SECONDS = Long.parseLong(System.getenv("SHOP_SECONDS"));
 
   private Http http;
@@ -48,6 +49,10 @@ public final class Visits implements LoadTest {
     AccessToken token = http.token(it, "login", (me, refresh) -> logIn(me));
     user.step("home").bearer(token).get("/home");
     user.step("pay").bearer(token).get("/pay");
+    if (ORDERS) {
+      it.pause(ofSeconds(1));
+      user.step("order").bearer(token).post("/order");
+    }
     if (LOGS_OUT) {
       user.step("logout").bearer(token).get("/logout");
       token.forget();

@@ -24,6 +24,12 @@ public final class VisitsSimulation extends Simulation {
   public VisitsSimulation() {
     ChainBuilder visit =
         doIf(session -> !session.contains("token")).then(logIn).exec(call("home"), call("pay"));
+    if (BEHAVIOUR.equals("crashes-quickly")) {
+      visit =
+          visit
+              .pause(1)
+              .exec(http("order").post("/order").header("Authorization", "Bearer #{token}"));
+    }
     if (BEHAVIOUR.equals("logs-users-out")) {
       visit = visit.exec(get("logout")).exec(session -> session.remove("token"));
     }

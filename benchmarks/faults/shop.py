@@ -10,7 +10,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 BEHAVIOURS = """
     healthy expires-tokens logs-users-out down-from-the-start dies hangs one-request-hangs
     one-request-fails becomes-slow rejects-tokens cuts-responses
-    hangs-late becomes-slow-late pauses-once fails-rarely lacks-icon
+    hangs-late becomes-slow-late crashes-quickly pauses-once fails-rarely lacks-icon
     """.split()
 
 HEALTHY_CALLS = 5
@@ -29,6 +29,7 @@ class Shop(ThreadingHTTPServer):
         self.url = f"http://127.0.0.1:{self.server_port}"
         self.behaviour = behaviour
         self.calls = itertools.count(1)
+        self.orders = itertools.count(1)
         self.uses_of_tokens = {}
         self.first_call = None
         self.stopped = threading.Event()
@@ -104,6 +105,9 @@ class Handler(BaseHTTPRequestHandler):
                 status = 500
             case "fails-rarely" if call % 300 == 0:
                 status = 500
+            case "crashes-quickly" if self.command == "POST" and next(shop.orders) % 5 == 0:
+                self.close_connection = True
+                return
             case "cuts-responses":
                 self.wfile.write(b"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1\r\no\r\n")
                 self.close_connection = True

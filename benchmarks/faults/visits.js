@@ -36,6 +36,10 @@ export default function () {
   if (!token) logIn();
   call('home');
   call('pay');
+  if (__ENV.SHOP_BEHAVIOUR === 'crashes-quickly') {
+    sleep(1);
+    http.post(`${url}/order`, null, { timeout, headers: { Authorization: `Bearer ${token}` } });
+  }
   if (__ENV.SHOP_BEHAVIOUR === 'logs-users-out') {
     get('logout');
     token = undefined;
