@@ -95,7 +95,10 @@ public sealed interface Metric permits AbstractMetric {
     return new Throughput(Definition.of(Kind.THROUGHPUT, "throughput"));
   }
 
-  /** Returns the number of requests, whatever their outcome; 0 if there was none. */
+  /**
+   * Returns the number of requests, whatever their outcome; 0 if there was none. A failure between
+   * requests, which {@link #errorRate} counts, is no request.
+   */
   static Count count() {
     return new Count(Definition.of(Kind.COUNT, "count"));
   }
@@ -152,6 +155,18 @@ public sealed interface Metric permits AbstractMetric {
    */
   static WithMaximum failedTime(String workload) {
     return new WithMaximum(Definition.of(Kind.FAILED_TIME, "failedTime").named(workload));
+  }
+
+  /**
+   * Returns the share of a workload's measured time, 0 to 1, that it spent in stalls: for 2 s or
+   * more, at least three requests waited unusually long, and none finished. Users send nothing
+   * while they wait, so a percentile hardly shows a stall. If the plan has limits on time, only the
+   * stalls that exceed one of them count. Only available for the whole run, and not for an arrival
+   * rate.
+   */
+  @Experimental
+  static WithMaximum stalledTime(String workload) {
+    return new WithMaximum(Definition.of(Kind.STALLED_TIME, "stalledTime").named(workload));
   }
 
   /**

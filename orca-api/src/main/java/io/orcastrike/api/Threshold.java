@@ -68,6 +68,8 @@ public final class Threshold {
     INTERRUPTED(Unit.SHARE, MAXIMUM),
     /** The share of the users' time that was spent in failed requests and the waits after them. */
     FAILED_TIME(Unit.SHARE, MAXIMUM, SPEED),
+    /** The share of a workload's time in which its users waited, and got no response. */
+    STALLED_TIME(Unit.SHARE, MAXIMUM, SPEED),
     /** The share of requests, steps or iterations that failed. */
     ERROR_RATE(Unit.SHARE, MAXIMUM, WINDOWS),
     /** The share of sockets and streams that were lost. */

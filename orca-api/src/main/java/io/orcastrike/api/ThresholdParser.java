@@ -138,6 +138,7 @@ final class ThresholdParser {
       case "checkRate" -> Metric.checkRate(name());
       case "dropped" -> of == null ? Metric.dropped() : Metric.dropped(of);
       case "failedTime" -> Metric.failedTime(name());
+      case "stalledTime" -> Metric.stalledTime(name());
       case "redirected" -> Metric.redirected(name());
       case "counter" -> Metric.counter(name());
       case "share" -> Metric.share(name());
@@ -150,7 +151,8 @@ final class ThresholdParser {
       default ->
           throw wrong(
               "unknown metric; expected p50, p95, p99.9, mean, max, errorRate, throughput, count,"
-                  + " checkRate, dropped, interrupted, failedTime, slowdown, counter, share,"
+                  + " checkRate, dropped, interrupted, failedTime, stalledTime, slowdown,"
+                  + " counter, share,"
                   + " targetMax, targetMean, perIteration, lostConnections, redirected, lost,"
                   + " duplicated, unexpected or recovery");
     };

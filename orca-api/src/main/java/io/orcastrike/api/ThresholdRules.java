@@ -55,6 +55,7 @@ record ThresholdRules(Threshold threshold, Plan plan, Mistakes mistakes) {
       case DROPPED,
           INTERRUPTED,
           FAILED_TIME,
+          STALLED_TIME,
           ERROR_RATE,
           LOST_CONNECTIONS,
           REDIRECTED,
@@ -86,15 +87,18 @@ record ThresholdRules(Threshold threshold, Plan plan, Mistakes mistakes) {
             "unknown disruption \"%s\"; the plan has %s".formatted(name, known));
       }
       case DROPPED -> checkWorkload(name);
-      case FAILED_TIME -> {
-        checkWorkload(name);
-        mistakes.rule(
-            !hasArrivals(name),
-            "failedTime needs a workload with users; use errorRate for an arrival rate");
-      }
+      case FAILED_TIME -> checkUsers(name, "failedTime", "errorRate");
+      case STALLED_TIME -> checkUsers(name, "stalledTime", "a percentile");
       case SHARE, TARGET -> mistakes.checkName("metric", name);
       case SLOWDOWN, INTERRUPTED, LOST_CONNECTIONS, FINAL_CHECK -> {} // they take no name
     }
+  }
+
+  private void checkUsers(String workload, String metric, String substitute) {
+    checkWorkload(workload);
+    mistakes.rule(
+        !hasArrivals(workload),
+        "%s needs a workload with users; use %s for an arrival rate".formatted(metric, substitute));
   }
 
   private boolean hasArrivals(String name) {

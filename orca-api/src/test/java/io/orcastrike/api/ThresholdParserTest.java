@@ -78,6 +78,7 @@ class ThresholdParserTest {
         Metric.checkRate(name).atLeast(0),
         Metric.failedTime(name).below(0.2),
         Metric.failedTime(name).atMost(1),
+        Metric.stalledTime(name).atMost(0.3),
         Metric.p95().iterations().below(Duration.ofMillis(300)),
         Metric.p95().scenario(name).iterations().below(Duration.ofMillis(300)),
         Metric.errorRate().eachRequest().below(0.01),

@@ -76,7 +76,8 @@ record EarlierIteration(RunReport run, String workload, long number) {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                run.info().only()))
+                run.info().only(),
+                false))
         .build();
   }
 

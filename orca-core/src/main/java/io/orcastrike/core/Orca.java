@@ -414,9 +414,10 @@ public final class Orca {
 
     /**
      * Makes this a smoke run, which shows only whether the test works. Of the thresholds, only
-     * those on writes and leaks apply. A run that reaches its end is {@link Verdict#SMOKE_OK} or
-     * {@link Verdict#SMOKE_BROKEN}, and no baseline compares or stores it. To make the run small,
-     * also set its {@link #scale} and {@link #maxDuration}.
+     * those on writes and leaks apply. A check breaks it by failing three times and never passing,
+     * unless its {@code checkRate} is below 95% or has {@code from}. A run that reaches its end is
+     * {@link Verdict#SMOKE_OK} or {@link Verdict#SMOKE_BROKEN}, and no baseline compares or stores
+     * it. To make the run small, also set its {@link #scale} and {@link #maxDuration}.
      *
      * @param maxFailures the share, 0 to 1, of iterations that may fail, and likewise of requests;
      *     the warm-up counts too
@@ -608,7 +609,14 @@ public final class Orca {
           .parameters(parameters)
           .overrides(
               new PlanOverrides(
-                  chosenSeed, scale, pauseScale, maxDuration, steady, thresholds, only))
+                  chosenSeed,
+                  scale,
+                  pauseScale,
+                  maxDuration,
+                  steady,
+                  thresholds,
+                  only,
+                  smokeFailures.isPresent()))
           .tags(tags)
           .launch(launch)
           .note(note)

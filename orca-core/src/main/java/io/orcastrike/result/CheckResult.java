@@ -4,7 +4,8 @@ import io.orcastrike.api.Experimental;
 import java.util.OptionalLong;
 
 /**
- * The pass and fail counts of a check. Only those of {@code no leaks} include the warm-up.
+ * The pass and fail counts of a check. Only those of {@code no leaks}, and those of a smoke run,
+ * include the warm-up.
  *
  * <p>Immutable.
  *

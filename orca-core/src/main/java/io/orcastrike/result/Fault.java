@@ -207,6 +207,15 @@ public sealed interface Fault {
   record RequestsRedirected(Place place, String path, long redirected, long succeeded)
       implements Fault {}
 
+  /**
+   * No user got in: each login showed its form again, and a request only ever ended at that form.
+   *
+   * @param path of the form
+   * @param redirected how many calls ended there
+   */
+  @Experimental
+  record LoginRefused(Place place, String path, long redirected) implements Fault {}
+
   /** Sockets or streams were lost. */
   @Experimental
   record ConnectionsLost(

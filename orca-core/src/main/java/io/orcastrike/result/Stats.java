@@ -179,7 +179,10 @@ public interface Stats {
   /** Returns the same figures, with the times of the failures among the {@link #timesMicros}. */
   Stats includingFailures();
 
-  /** Returns how many ended, with any outcome. */
+  /**
+   * Returns how many ended, with any outcome. That of a run, a workload or a scenario includes the
+   * {@linkplain Kind#UNNAMED failures between requests}, which a threshold on a count leaves out.
+   */
   default long count() {
     return succeeded() + failed() + interrupted();
   }

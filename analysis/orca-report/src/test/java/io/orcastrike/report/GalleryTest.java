@@ -170,11 +170,22 @@ class GalleryTest {
 
   @Test
   void warnsOfAStall() throws Exception {
-    plan.load("clerks", users(5).hold(ofSeconds(30)))
-        .scenario("work", it -> call(it, "search", run.millis() / 1_000 == 10 ? 9_000 : 200))
-        .threshold(p95().below(ofSeconds(1)));
+    stallOnceIn(ofSeconds(100));
 
     assertAnswer("passed-with-stall", report());
+  }
+
+  @Test
+  void failsOnTheTimeThatUsersWereStalled() throws Exception {
+    stallOnceIn(ofSeconds(30));
+
+    assertAnswer("failed-stalled-time", report());
+  }
+
+  private void stallOnceIn(Duration load) {
+    plan.load("clerks", users(5).hold(load))
+        .scenario("work", it -> call(it, "search", run.millis() / 1_000 == 10 ? 9_000 : 200))
+        .threshold(p95().below(ofSeconds(1)));
   }
 
   @Test
@@ -1024,6 +1035,27 @@ class GalleryTest {
         .threshold(QUICK);
 
     assertAnswer("failed-expired-sessions", report());
+  }
+
+  @Test
+  void failsOnRefusedLogins() throws Exception {
+    buyers()
+        .scenario(
+            "buy",
+            it -> {
+              call(it, "log in", 40);
+              ClientRequest account = ClientIteration.of(it).request("account");
+              account.afterLogin("log in", true);
+              account.redirected("/login", false);
+              account.run(
+                  () -> {
+                    run.sleep(10);
+                    return null;
+                  });
+            })
+        .threshold(QUICK);
+
+    assertAnswer("failed-refused-logins", report());
   }
 
   @Test

@@ -563,6 +563,7 @@ public final class HttpCall {
   public Response submit(Form form) throws IOException, InterruptedException {
     form.forEachValue(optionals::refuseIn);
     RequestAddress address = form.action();
+    session.state().page(form.page().address());
     String path = RequestAddress.withoutQuery(address.target());
     session.mask().referer(form.page(), address).ifPresent(page -> headerIfAbsent("Referer", page));
     if (form.isGet()) { // replaces the action's query; browsers send "?" even without fields

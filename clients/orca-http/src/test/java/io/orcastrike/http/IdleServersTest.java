@@ -34,7 +34,8 @@ class IdleServersTest {
 
   static Stream<Named<Start>> servers() {
     return Stream.of(
-        named("nginx", folder -> RunningServer.nginx(folder, "keepalive_timeout 1s;", "return 200;")),
+        named(
+            "nginx", folder -> RunningServer.nginx(folder, "keepalive_timeout 1s;", "return 200;")),
         named("Node.js", folder -> node(folder, 1_000)),
         named("Apache", IdleServersTest::apache),
         named("gunicorn", IdleServersTest::gunicorn),
@@ -54,7 +55,11 @@ class IdleServersTest {
               .threshold(errorRate().below(0.01))
               .build();
       RunReport report =
-          Orca.test(() -> _ -> plan).jvmWarmUp(JvmWarmUp.NONE).maxLag(Duration.ofHours(1)).start().await();
+          Orca.test(() -> _ -> plan)
+              .jvmWarmUp(JvmWarmUp.NONE)
+              .maxLag(Duration.ofHours(1))
+              .start()
+              .await();
 
       assertThat(report).passed();
       assertThat(report.counters()).doesNotContainKey("http retries");

@@ -14,8 +14,10 @@ import io.orcastrike.api.Ledger;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
+import io.orcastrike.api.Threshold;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
+import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.fixtures.OutputOnFailure;
 import io.orcastrike.report.Baseline;
@@ -33,6 +35,7 @@ import io.orcastrike.spi.ResultSink;
 import io.orcastrike.testkit.OrcaAssertions;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
@@ -109,6 +112,46 @@ class SmokeRunTest {
     assertThat(files.resolve("junit.xml"))
         .content()
         .contains("tests=\"1\" failures=\"%s\" errors=\"0\"".formatted(failures));
+  }
+
+  /** The run is all warm-up. */
+  @ParameterizedTest
+  @CsvSource({
+    "12, 0, '', SMOKE_BROKEN",
+    "3, 0, checkRate(price) >= 95%, SMOKE_BROKEN",
+    "2, 0, '', SMOKE_OK",
+    "11, 1, '', SMOKE_OK",
+    "12, 0, checkRate(price) >= 90%, SMOKE_OK",
+    "12, 0, checkRate(price) >= 99% from 30 s, SMOKE_OK"
+  })
+  void isBrokenByACheckThatNeverPasses(int failed, int passed, String limit, Verdict verdict)
+      throws Exception {
+    Plan.Builder plan =
+        Plan.named("shop")
+            .load("buyers", arrivalRate(perSecond(100)).hold(ofMinutes(1)).warmUp(ofSeconds(10)))
+            .scenario(
+                "buy",
+                it -> {
+                  if (it.number() < failed + passed) {
+                    it.check("price", it.number() < passed);
+                  }
+                });
+    if (!limit.isEmpty()) {
+      plan.threshold(Threshold.parse(limit));
+    }
+
+    RunReport report =
+        Orca.test(() -> _ -> plan.build())
+            .smoke(0)
+            .maxDuration(Duration.ofMillis(200))
+            .jvmWarmUp(JvmWarmUp.NONE)
+            .clock(new FreezeProofClock())
+            .start()
+            .await();
+
+    assertThat(report.verdict()).isEqualTo(verdict);
+    assertThat(report.loadAnswer().headline().contains("check \"price\" failed " + failed))
+        .isEqualTo(verdict == Verdict.SMOKE_BROKEN);
   }
 
   @Test

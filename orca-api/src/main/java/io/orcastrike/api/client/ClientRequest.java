@@ -121,6 +121,17 @@ public interface ClientRequest {
   void redirected(String path, boolean expected);
 
   /**
+   * Reports that the user has sent a password before this request. A page may lead elsewhere after
+   * a login, so Orca takes a {@linkplain #redirected redirect} for an expired session only if the
+   * page was served after the same login.
+   *
+   * @param login the name of the request that sent the user's last password
+   * @param wasRefused whether that request, and every page since, has ended at the login's form.
+   *     The run fails if a request is only ever redirected in this state
+   */
+  default void afterLogin(String login, boolean wasRefused) {}
+
+  /**
    * Dates back the end of a running request to when the last byte of its response was read,
    * provided that it succeeds. The times of outer steps and of the scenario do not change.
    *

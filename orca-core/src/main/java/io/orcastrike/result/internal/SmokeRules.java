@@ -1,6 +1,9 @@
 package io.orcastrike.result.internal;
 
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.LeakNames;
+import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RunReport;
@@ -10,9 +13,18 @@ import io.orcastrike.result.internal.wording.ThresholdResults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Decides whether a test works, which is all that a smoke run can show. */
 public final class SmokeRules {
+  /** The default limit of a check. A lower one says that it may fail often. */
+  private static final double MIN_RATE = 0.95;
+
+  private static final int MIN_FAILURES = 3;
+
   private SmokeRules() {}
 
   /**
@@ -20,11 +32,33 @@ public final class SmokeRules {
    * run that did not {@linkplain Verdict#reachedEnd reach its end} keeps its verdict.
    *
    * @param maxFailures the share, 0 to 1, of iterations that may fail, and likewise of requests
+   * @param planned the thresholds of the plan, which may allow a check to fail
    */
+  public static RunReport apply(RunReport run, double maxFailures, List<Threshold> planned) {
+    return judge(run, maxFailures, check -> !mayNeverPass(check, planned));
+  }
+
+  /** The same for a finished run, whose failed thresholds show which checks had to pass. */
   public static RunReport apply(RunReport run, double maxFailures) {
+    return judge(
+        run,
+        maxFailures,
+        check ->
+            run.thresholds().stream()
+                .filter(it -> it.kind() == Threshold.Kind.CHECK_RATE && it.bound() >= MIN_RATE)
+                .anyMatch(
+                    it ->
+                        it.state() == ThresholdResult.State.FAILED
+                            && it.subject().equals(Optional.of(check))));
+  }
+
+  private static RunReport judge(RunReport run, double maxFailures, Predicate<String> mustPass) {
     boolean reachedEnd = run.verdict().reachedEnd();
     List<ThresholdResult> wrongData =
-        run.thresholds().stream().filter(SmokeRules::foundWrongData).toList();
+        Stream.concat(
+                run.thresholds().stream().filter(SmokeRules::foundWrongData),
+                neverPassed(run, mustPass))
+            .toList();
     List<Fault> faults = new ArrayList<>();
     wrongData.forEach(each -> faults.add(new Fault.ThresholdNotPassed(each)));
     Verdict verdict = run.verdict();
@@ -48,6 +82,43 @@ public final class SmokeRules {
   private static boolean foundWrongData(ThresholdResult threshold) {
     return threshold.state() == ThresholdResult.State.FAILED
         && (threshold.kind() == Threshold.Kind.LEDGER || ThresholdResults.isOfLeaks(threshold));
+  }
+
+  /**
+   * A limit with {@code from} allows a check to fail at first, which is all that a smoke run sees.
+   */
+  private static boolean mayNeverPass(String check, List<Threshold> planned) {
+    List<Threshold> own =
+        planned.stream().filter(each -> each.metric().equals(Metric.checkRate(check))).toList();
+    return !own.isEmpty()
+        && own.stream().allMatch(each -> each.bound() < MIN_RATE || each.from().isPositive());
+  }
+
+  /** Leaves out the failures of failed requests, of which a smoke run may allow some. */
+  private static Stream<ThresholdResult> neverPassed(RunReport run, Predicate<String> mustPass) {
+    return run.checks().stream()
+        .filter(check -> !LeakNames.METRICS.contains(check.name()) && mustPass.test(check.name()))
+        .collect(Collectors.groupingBy(CheckResult::name, TreeMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .filter(parts -> parts.stream().allMatch(each -> each.passed() == 0))
+        .filter(
+            parts ->
+                parts.stream().mapToLong(it -> it.failed() - it.failedWithRequest().orElse(0)).sum()
+                    >= MIN_FAILURES)
+        .map(SmokeRules::failure);
+  }
+
+  private static ThresholdResult failure(List<CheckResult> parts) {
+    String name = parts.getFirst().name();
+    long failed = parts.stream().mapToLong(CheckResult::failed).sum();
+    return ThresholdResultData.builder(
+            Metric.checkRate(name).atLeast(MIN_RATE),
+            ThresholdResult.Origin.DEFAULT,
+            ThresholdResult.State.FAILED)
+        .observed(0)
+        .faults(List.of(new Fault.CheckFailed(name, failed, failed)))
+        .build();
   }
 
   private static boolean isOfThreshold(Fault fault) {

@@ -75,7 +75,7 @@ final class IterationClient implements ClientIteration {
   @Override
   public void check(String name, boolean passed, boolean withRequest, Supplier<String> note) {
     checkName("check", name);
-    if (counts(name)) {
+    if (counts(name) || (workload.schedule().isSmoke() && !state.hasEnded())) {
       steps.recorder().check(name, passed, withRequest);
     }
     listener.checked(name, passed, note);

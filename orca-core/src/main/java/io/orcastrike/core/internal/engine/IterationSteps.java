@@ -11,6 +11,7 @@ import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.recorder.Arguments;
 import io.orcastrike.core.internal.recorder.CountedErrors;
+import io.orcastrike.core.internal.recorder.LastLogin;
 import io.orcastrike.core.internal.recorder.OpenStep;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder.Call;
@@ -261,12 +262,14 @@ final class IterationSteps {
     OpenStep group = openStep == null ? null : openStep.group();
     Reply reported = openStep == null ? Reply.NONE : openStep.reply(call);
     Reply reply = recorder.recordRequest(step, call, reported);
-    if (step != null && call.outcome() == IterationOutcome.SUCCEEDED) {
+    if (openStep != null && step != null && call.outcome() == IterationOutcome.SUCCEEDED) {
       Redirect to = reported.redirect();
+      LastLogin login = openStep.report().login();
       if (to == null || to.expected()) {
-        step.streak().served(call.begin(), state.isFirstVisit());
+        step.streak().served(call.begin(), login, state.isFirstVisit());
       } else {
-        step.streak().redirected(to.path(), state.lapStart().orElse(state.start()), call.end());
+        long lapStart = state.lapStart().orElse(state.start());
+        step.streak().redirected(to.path(), login, lapStart, call.end());
       }
     }
     boolean warm = recorder.isWarmUp(call);

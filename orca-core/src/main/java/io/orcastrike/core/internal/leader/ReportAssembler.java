@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.api.Target;
+import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.LoadDescription;
@@ -197,8 +198,9 @@ final class ReportAssembler {
     load.ifPresent(this::addLossWarnings);
     load.ifPresent(this::addAskedWarnings);
     RunReport report = load.map(this::full).orElseGet(this::withoutLoad);
+    List<Threshold> planned = load.map(it -> it.plan().plan().thresholds()).orElse(List.of());
     return report.info().isSmoke()
-        ? SmokeRules.apply(report, settings.smokeFailures().orElseThrow())
+        ? SmokeRules.apply(report, settings.smokeFailures().orElseThrow(), planned)
         : report;
   }
 

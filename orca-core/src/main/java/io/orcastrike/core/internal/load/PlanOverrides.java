@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param steady the load instead of the plan's own; empty: as planned
  * @param thresholds instead of the plan's own; none: as planned
  * @param only the names of the workloads and scenarios that run; none: all
+ * @param isSmoke whether checks count in the warm-up too, which may be all of a smoke run
  */
 public record PlanOverrides(
     long seed,
@@ -30,7 +31,8 @@ public record PlanOverrides(
     Optional<Duration> maxDuration,
     Optional<SteadyLoad> steady,
     List<Threshold> thresholds,
-    List<String> only) {
+    List<String> only,
+    boolean isSmoke) {
   /** Copies the lists. */
   public PlanOverrides {
     thresholds = List.copyOf(thresholds);
@@ -39,7 +41,7 @@ public record PlanOverrides(
 
   /** Creates overrides that keep the plan's pauses, load and thresholds. */
   public PlanOverrides(long seed, double scale, Optional<Duration> maxDuration) {
-    this(seed, scale, 1, maxDuration, Optional.empty(), List.of(), List.of());
+    this(seed, scale, 1, maxDuration, Optional.empty(), List.of(), List.of(), false);
   }
 
   /**

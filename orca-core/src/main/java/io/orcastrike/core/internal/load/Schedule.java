@@ -224,6 +224,11 @@ public final class Schedule {
     return overrides.steady().isPresent();
   }
 
+  /** Tells whether the run is a smoke run. */
+  public boolean isSmoke() {
+    return overrides.isSmoke();
+  }
+
   /**
    * Tells whether the load measures a part of a steady stream of journeys: it judges what ends
    * after the warm-up, and cuts off the last journeys on purpose.

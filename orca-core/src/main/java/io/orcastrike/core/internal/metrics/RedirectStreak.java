@@ -8,9 +8,11 @@ import io.orcastrike.result.Stats;
  *
  * <p>Immutable.
  *
- * @param path where they ended; {@link Stats#OTHER} if that varied
- * @param wasServed whether an earlier call was served directly, apart from those in a looping
- *     user's first iteration
+ * @param path where they ended, without its ids; {@link Stats#OTHER} if that varied, even in an id
+ * @param page a digest of that path with its ids
+ * @param wasServed whether an earlier call was served directly after the same login. If there was
+ *     no login, a looping user's first iteration does not count
+ * @param isLockedOut whether no call was ever served, and each login before one had been refused
  * @param fromMicros when the first of them ended, from the start of the run
  * @param toMicros when the last one ended whose iteration had begun after that; {@code fromMicros}
  *     if none had
@@ -19,7 +21,9 @@ import io.orcastrike.result.Stats;
 public record RedirectStreak(
     Request request,
     String path,
+    int page,
     boolean wasServed,
+    boolean isLockedOut,
     long calls,
     long fromMicros,
     long toMicros,
@@ -36,8 +40,10 @@ public record RedirectStreak(
   public RedirectStreak and(RedirectStreak other) {
     return new RedirectStreak(
         request,
-        path.equals(other.path) ? path : Stats.OTHER,
+        path.equals(other.path) && page == other.page ? path : Stats.OTHER,
+        page,
         wasServed || other.wasServed,
+        isLockedOut && other.isLockedOut,
         calls + other.calls,
         Math.max(fromMicros, other.fromMicros),
         Math.max(toMicros, other.toMicros),

@@ -11,7 +11,12 @@ import java.util.function.Consumer;
 public final class JournalMigrations {
   public static final Migrations ENTRY =
       new Migrations(
-          33, List.of(JournalMigrations::to34, JournalMigrations::to35, JournalMigrations::to36));
+          33,
+          List.of(
+              JournalMigrations::to34,
+              JournalMigrations::to35,
+              JournalMigrations::to36,
+              JournalMigrations::to37));
 
   private JournalMigrations() {}
 
@@ -39,6 +44,26 @@ public final class JournalMigrations {
     addDisruptions(entry);
     addHeldThreads(entry);
     snapshots(entry).forEach(it -> it.path("errors").forEach(JournalMigrations::addVariants));
+  }
+
+  /**
+   * A drone did not yet follow logins, know whether the ids in a path varied, or know of a smoke
+   * run.
+   */
+  private static void to37(ObjectNode entry) {
+    if (entry.at("/settings/overrides") instanceof ObjectNode overrides) {
+      overrides.put("isSmoke", false);
+    }
+    forEachDrone(entry, drone -> drone.path("streaks").forEach(JournalMigrations::addPage));
+  }
+
+  private static void addPage(JsonNode node) {
+    if (node instanceof ObjectNode streak) {
+      streak.put("page", 0).put("isLockedOut", false);
+      if (streak.path("path").asText().contains("{id}")) {
+        streak.put("path", "(other)");
+      }
+    }
   }
 
   /** A plan could have no disruptions. */

@@ -13,10 +13,18 @@ import java.util.regex.Pattern;
  */
 public final class ResultMigrations {
   public static final Migrations RESULT =
-      new Migrations(9, List.of(ResultMigrations::to10, ResultMigrations::to11));
+      new Migrations(
+          9,
+          List.of(
+              ResultMigrations::to10, ResultMigrations::unchanged, ResultMigrations::unchanged));
 
   public static final Migrations HISTORY =
-      new Migrations(9, List.of(SecretsOfFormat9::maskRecord, record -> {}));
+      new Migrations(
+          9,
+          List.of(
+              SecretsOfFormat9::maskRecord,
+              ResultMigrations::unchanged,
+              ResultMigrations::unchanged));
 
   private static final Pattern SCHEMA = Pattern.compile("orca\\.result/(\\d{1,9})");
 
@@ -40,8 +48,8 @@ public final class ResultMigrations {
     }
   }
 
-  /** Format 11 adds only what may be missing. */
-  private static void to11(ObjectNode result) {}
+  /** Formats 11 and 12 add only what may be missing. */
+  private static void unchanged(ObjectNode document) {}
 
   private static void reportTo10(ObjectNode report) {
     new FaultsOfFormat9(report).convertAllIn(report);

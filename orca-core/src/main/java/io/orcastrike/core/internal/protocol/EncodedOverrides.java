@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param holdMillis the time to measure it
  * @param thresholds replacements for the plan's thresholds; empty to keep them
  * @param only the names of the workloads and scenarios that run; none: all
+ * @param isSmoke whether checks count in the warm-up too
  */
 public record EncodedOverrides(
     long seed,
@@ -30,7 +31,8 @@ public record EncodedOverrides(
     long journeyMillis,
     long holdMillis,
     List<EncodedThreshold> thresholds,
-    List<String> only) {
+    List<String> only,
+    boolean isSmoke) {
   /** Copies the lists. */
   public EncodedOverrides {
     thresholds = List.copyOf(thresholds);
@@ -50,7 +52,8 @@ public record EncodedOverrides(
         steady.map(load -> load.journey().toMillis()).orElse(0L),
         steady.map(load -> load.hold().toMillis()).orElse(0L),
         overrides.thresholds().stream().map(EncodedThreshold::of).toList(),
-        overrides.only());
+        overrides.only(),
+        overrides.isSmoke());
   }
 
   /**
@@ -75,6 +78,7 @@ public record EncodedOverrides(
                     Duration.ofMillis(journeyMillis),
                     Duration.ofMillis(holdMillis))),
         thresholds.stream().map(EncodedThreshold::decode).toList(),
-        only);
+        only,
+        isSmoke);
   }
 }

@@ -99,6 +99,7 @@ public record EncodedThreshold(
       case LOST_CONNECTIONS -> narrowed(Metric.lostConnections());
       case DROPPED -> subject == null ? Metric.dropped() : Metric.dropped(subject);
       case FAILED_TIME -> Metric.failedTime(required(subject));
+      case STALLED_TIME -> Metric.stalledTime(required(subject));
       case REDIRECTED -> Metric.redirected(required(subject));
       case CHECK_RATE -> Metric.checkRate(required(subject));
       case COUNTER -> Metric.counter(required(subject));

@@ -285,7 +285,7 @@ public final class MetricsRecorder {
   private List<RedirectStreak> streaks() {
     return cut(ScenarioRecorder::streaks).stream()
         .sorted(
-            Comparator.comparing(RedirectStreak::wasServed)
+            Comparator.comparing((RedirectStreak each) -> each.wasServed() || each.isLockedOut())
                 .thenComparingLong(RedirectStreak::calls)
                 .reversed())
         .limit(RedirectStreak.MAX_REPORTED)
@@ -384,6 +384,11 @@ public final class MetricsRecorder {
   /** Returns the path of a redirect without secrets and ids. */
   String path(String given) {
     return PathIds.fold(reader.clipped(given));
+  }
+
+  /** Returns a digest of such a path with its ids, which tells the pages of two drones apart. */
+  int page(String given) {
+    return reader.clipped(given).hashCode();
   }
 
   /** Returns the microseconds from the start of the run to an instant. */

@@ -1,24 +1,36 @@
 package io.orcastrike.core.internal.recorder;
 
+import static java.util.stream.Collectors.toUnmodifiableSet;
+
 import io.orcastrike.core.internal.metrics.NameLimit;
 import io.orcastrike.core.internal.metrics.RedirectStreak;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.Stats;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the {@link RedirectStreak} of the requests of one name. Times are nanoseconds of the
- * run's clock. While no call is redirected, it only reads two fields.
+ * run's clock. While no call is redirected, it only reads.
  *
  * <p>Safe for use by many threads.
  */
 public final class StreakRecorder {
-  private volatile boolean wasServed;
+  private static final int MAX_LOGINS = 16;
+
+  /** The steps of the logins after which a call was served directly. */
+  private volatile Set<String> servedAfter = Set.of();
+
+  /** Whether a call was served directly, or followed a login that was not refused. */
+  private volatile boolean hasAdmitted;
 
   /** Null unless there is a streak. The fields below are guarded by this. */
   private volatile @Nullable String path;
 
+  private boolean wasServed;
+  private boolean wasRefused;
   private long calls;
   private long from;
   private long to;
@@ -29,15 +41,25 @@ public final class StreakRecorder {
   /**
    * Notes a successful call without an unexpected redirect.
    *
-   * @param isFirstVisit whether it is in a looping user's first iteration, in which the user may
-   *     not be logged in yet
+   * @param isFirstVisit whether it is in a looping user's first iteration, in which the user may be
+   *     about to log in without a password
    */
-  public void served(long begin, boolean isFirstVisit) {
-    if (!wasServed && !isFirstVisit) {
-      wasServed = true;
+  public void served(long begin, LastLogin login, boolean isFirstVisit) {
+    if (!hasAdmitted) {
+      hasAdmitted = true;
+    }
+    if (!servedAfter.contains(login.step()) && !(isFirstVisit && login.step().isEmpty())) {
+      addServedAfter(login.step());
     }
     if (path != null) {
       end(begin);
+    }
+  }
+
+  private synchronized void addServedAfter(String login) {
+    if (servedAfter.size() < MAX_LOGINS) {
+      servedAfter =
+          Stream.concat(servedAfter.stream(), Stream.of(login)).collect(toUnmodifiableSet());
     }
   }
 
@@ -55,12 +77,17 @@ public final class StreakRecorder {
    *
    * @param iterationBegin in a loop, when the lap began
    */
-  public synchronized void redirected(String endedAt, long iterationBegin, long end) {
+  public synchronized void redirected(
+      String endedAt, LastLogin login, long iterationBegin, long end) {
     if (path == null) {
       calls = 0;
       from = end;
       to = end;
+      wasServed = false;
     }
+    wasServed |= servedAfter.contains(login.step());
+    wasRefused |= login.wasRefused();
+    hasAdmitted |= !login.step().isEmpty() && !login.wasRefused();
     path = path == null || endedAt.equals(path) ? endedAt : Stats.OTHER;
     calls++;
     if (iterationBegin >= from) {
@@ -76,7 +103,9 @@ public final class StreakRecorder {
                 new RedirectStreak(
                     request,
                     TextClipper.text(recorder.path(raw), NameLimit.MAX_LENGTH),
+                    recorder.page(raw),
                     wasServed,
+                    wasRefused && !hasAdmitted,
                     calls,
                     recorder.micros(from),
                     recorder.micros(to),

@@ -44,6 +44,7 @@ final class DefaultThresholds {
   static final double MAX_ERRORS_OF_NAME = 0.3;
 
   private static final double MAX_FAILED_TIME = 0.2;
+  private static final double MAX_STALLED_TIME = 0.1;
   private static final double MAX_DROPPED = 0.01;
   private static final double MAX_ARRIVALS_CUT_OFF = 0.05;
   private static final double MAX_ARRIVALS_CUT_OFF_BY_GRACE = 0.5;
@@ -51,6 +52,8 @@ final class DefaultThresholds {
   private static final double MAX_SLOWDOWN = 2;
 
   private static final Set<Kind> ON_TIME = Set.of(Kind.LATENCY, Kind.SLOWDOWN);
+
+  private static final Set<Kind> LOST_TO_A_HANG = Set.of(Kind.FAILED_TIME, Kind.STALLED_TIME);
 
   private final Plan plan;
   private final ThresholdEvaluators evaluators;
@@ -136,8 +139,16 @@ final class DefaultThresholds {
       if (rate.maxInFlight() > 0 && !limits(dropped::equals) && !limits(Metric.dropped()::equals)) {
         add(dropped.atMost(MAX_DROPPED), new ShareReader.Dropped(workload.name()::equals));
       }
-    } else if (!limits(failedTime::equals)) {
-      inEachTime(failedTime.atMost(MAX_FAILED_TIME)).forEach(this::addReplaceable);
+    } else {
+      if (!limits(failedTime::equals)) {
+        inEachTime(failedTime.atMost(MAX_FAILED_TIME)).forEach(this::addReplaceable);
+      }
+      Metric.WithMaximum stalled = Metric.stalledTime(workload.name());
+      if (!limits(stalled::equals) && limits(metric -> metric.kind() == Kind.LATENCY)) {
+        Threshold limit = stalled.atMost(MAX_STALLED_TIME);
+        rules.add(
+            new Rule(limit, evaluators.of(limit, Origin.DEFAULT), Optional.of(Effect.DECIDES)));
+      }
     }
     for (String scenario : Selection.scenarios(workload)) {
       Metric.OfScenarios cutOff = Metric.interrupted().scenario(scenario);
@@ -272,11 +283,9 @@ final class DefaultThresholds {
     return Optional.of(new Breach(rule.threshold, narrowed, isWarning));
   }
 
-  /**
-   * Tells whether a scenario that slowed down has also broken a threshold of the plan on its time.
-   */
+  /** Tells whether a slowdown or a stall has also broken a threshold of the plan on time. */
   private static boolean wasTooSlowAnyway(ThresholdResult result, ThresholdResult other) {
-    return result.kind() == Kind.SLOWDOWN
+    return (result.kind() == Kind.SLOWDOWN || result.kind() == Kind.STALLED_TIME)
         && other.state() == State.FAILED
         && ON_TIME.contains(other.kind())
         && (other.scenario().isEmpty() || other.scenario().equals(result.scenario()));
@@ -284,12 +293,13 @@ final class DefaultThresholds {
 
   /** Tells whether a default failed on errors that already fail the run by another threshold. */
   private static boolean repeats(ThresholdResult result, ThresholdResult other) {
-    if (other.state() != State.FAILED || other.faults().isEmpty() || result.faults().isEmpty()) {
+    if (other.state() != State.FAILED || other.faults().isEmpty()) {
       return false;
     }
     return other.faults().getFirst() instanceof Fault.Hang hang
-        ? result.kind() == Kind.FAILED_TIME && result.subject().equals(Optional.of(hang.workload()))
-        : other.faults().containsAll(result.faults());
+        ? LOST_TO_A_HANG.contains(result.kind())
+            && result.subject().equals(Optional.of(hang.workload()))
+        : !result.faults().isEmpty() && other.faults().containsAll(result.faults());
   }
 
   /** Tells whether a threshold failed on the errors of a request, or on a hang of its workload. */

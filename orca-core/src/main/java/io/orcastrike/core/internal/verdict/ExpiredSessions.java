@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.toMap;
 
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.api.internal.PathIds;
 import io.orcastrike.core.internal.metrics.RedirectStreak;
 import io.orcastrike.core.internal.metrics.RedirectStreak.Request;
 import io.orcastrike.result.Fault;
@@ -19,8 +18,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The default threshold on a request that was served at first, and from then on only redirected to
- * one page. Its times are then those of that page, which is usually a quick login form.
+ * The default threshold on a request that is only redirected to one page, since its sessions have
+ * expired or its logins were refused. Its times are then those of a quick login form.
  */
 record ExpiredSessions(Measurements run) {
   private static final long SECOND = 1_000_000;
@@ -31,11 +30,6 @@ record ExpiredSessions(Measurements run) {
           .thenComparing(each -> each.request().scenario())
           .thenComparing(each -> each.request().workload());
 
-  /** Tells whether a path could be that of a login page, unlike the various hits of a search. */
-  static boolean isOnePage(String path) {
-    return !path.equals(Stats.OTHER) && !path.contains(PathIds.PLACEHOLDER);
-  }
-
   /** Returns a failure for each such request, the one with the most calls first. */
   List<ThresholdResult> breaches(FailurePeriods periods) {
     return run.drones().stream()
@@ -43,12 +37,18 @@ record ExpiredSessions(Measurements run) {
         .collect(toMap(RedirectStreak::request, each -> each, RedirectStreak::and))
         .values()
         .stream()
-        .filter(each -> each.wasServed() && isOnePage(each.path()) && hasLasted(each))
+        .filter(each -> !each.path().equals(Stats.OTHER))
+        .filter(each -> isLockedOut(each) || (each.wasServed() && hasLasted(each)))
         .filter(each -> !RedirectEvaluator.isPlanned(run, each.request().name()))
         .filter(each -> run.drones().stream().noneMatch(it -> it.isServed(each.request())))
         .sorted(MOST_CALLS_FIRST)
         .flatMap(each -> fault(each).map(fault -> failure(each, fault, periods)))
         .toList();
+  }
+
+  private boolean isLockedOut(RedirectStreak streak) {
+    return streak.isLockedOut()
+        && streak.calls() >= run.minCases(Metric.count().scenario(streak.request().scenario()));
   }
 
   /**
@@ -78,13 +78,15 @@ record ExpiredSessions(Measurements run) {
                     .filter(to -> to.path().equals(streak.path()))
                     .map(
                         to ->
-                            new Fault.RequestsRedirected(
-                                place, to.path(), to.count(), all.succeeded())));
+                            streak.isLockedOut()
+                                ? new Fault.LoginRefused(place, to.path(), to.count())
+                                : new Fault.RequestsRedirected(
+                                    place, to.path(), to.count(), all.succeeded())));
   }
 
   private ThresholdResult failure(RedirectStreak streak, Fault fault, FailurePeriods periods) {
     String name = streak.request().name();
-    int from = (int) Math.ceilDiv(streak.fromMicros(), SECOND);
+    int from = streak.isLockedOut() ? 0 : (int) Math.ceilDiv(streak.fromMicros(), SECOND);
     Threshold threshold = Metric.redirected(name).below(1).from(Duration.ofSeconds(from));
     return ThresholdResultData.builder(threshold, Origin.DEFAULT, State.FAILED)
         .step(name)

@@ -93,9 +93,14 @@ final class Judgement {
         switch (threshold.metric().kind()) {
           case THROUGHPUT -> run.select(criterion.of()).throughput().isPresent();
           case SHARE -> unknownName().isEmpty(); // the name may be that of a distribution
+          case COUNT, COUNTER -> measured.amount != 0 || !isMisspelled();
           default -> true;
         };
     return isRecorded && reader.read(measured, 0).isPresent();
+  }
+
+  private boolean isMisspelled() {
+    return RecordedNames.of(run.whole()).isMisspelled(threshold.metric());
   }
 
   private Optional<Remark> unknownName() {

@@ -94,12 +94,33 @@ public final class RecordedNames {
                   case CHECK_RATE -> unknown(name, checks);
                   case SHARE -> unknown(name, shares);
                   case DISTRIBUTION -> unknown(name, distributions);
-                  case COUNTER -> mayBeTypo(name) ? unknown(name, counters) : Optional.empty();
-                  case DROPPED, FAILED_TIME, LEDGER, RECOVERY ->
+                  case COUNTER ->
+                      mayBeTypo(name) || isMisspelled(metric)
+                          ? unknown(name, counters)
+                          : Optional.empty();
+                  case DROPPED, FAILED_TIME, STALLED_TIME, LEDGER, RECOVERY ->
                       Optional.empty(); // named in the plan
                   case TARGET, COST -> Optional.empty(); // recorded by probes
                   case SLOWDOWN, INTERRUPTED, LOST_CONNECTIONS, FINAL_CHECK -> Optional.empty();
                 });
+  }
+
+  /**
+   * Tells whether nothing has the name of a count or a counter, although a name that differs only
+   * in case or spaces was recorded.
+   */
+  boolean isMisspelled(Metric metric) {
+    Collection<String> recorded =
+        metric.kind() == Threshold.Kind.COUNTER ? counters : steps(Inspection.selector(metric));
+    return metric
+        .subject()
+        .filter(name -> !recorded.contains(name))
+        .filter(name -> recorded.stream().anyMatch(other -> areAlike(name, other)))
+        .isPresent();
+  }
+
+  private static boolean areAlike(String one, String other) {
+    return one.replaceAll("\\h", "").equalsIgnoreCase(other.replaceAll("\\h", ""));
   }
 
   /**
@@ -146,7 +167,8 @@ public final class RecordedNames {
         recorded.stream()
             .distinct()
             .sorted(
-                Comparator.comparing((String other) -> phases.contains(other))
+                Comparator.comparing((String other) -> !areAlike(name, other))
+                    .thenComparing(other -> phases.contains(other))
                     .thenComparing(Comparator.naturalOrder()))
             .toList();
     List<String> shown = others.stream().limit(MAX_SHOWN).toList();

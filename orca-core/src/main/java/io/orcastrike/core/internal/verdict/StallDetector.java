@@ -6,7 +6,6 @@ import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.core.internal.metrics.SeriesKey;
-import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.ThresholdResult;
@@ -29,9 +28,6 @@ import java.util.stream.Stream;
  */
 final class StallDetector {
   static final int MIN_SECONDS = 5;
-
-  /** A stall is this many times longer than p5 of its step; otherwise the call is just slow. */
-  private static final int UNUSUAL = 10;
 
   /** One timeout at the end of a run does not show that the service is gone. */
   private static final int MIN_FAILURES_OF_HANG = 2;
@@ -69,14 +65,7 @@ final class StallDetector {
             Comparator.comparingInt(Stall::seconds).thenComparingLong(Stall::length));
 
     boolean isUnusual(MetricsAggregator whole) {
-      Distribution times =
-          whole.times(
-              key ->
-                  key.outcome() == IterationOutcome.SUCCEEDED
-                      && key.isRequest()
-                      && key.scenario().equals(request.scenario())
-                      && key.step().equals(request.step()));
-      return seconds * 1e6 > UNUSUAL * times.percentile(5).orElse(0);
+      return seconds * 1e6 > StalledTime.longestUsualMicros(request, whole);
     }
 
     Fault.Place place(Measurements run) {

@@ -53,6 +53,7 @@ record ThresholdEvaluators(Plan plan, Slowdowns slowdowns) {
       case COST -> new CostEvaluator(threshold);
       case REDIRECTED -> new RedirectEvaluator(threshold);
       case SLOWDOWN -> slowdowns.evaluator(threshold, origin);
+      case STALLED_TIME -> new StalledTime(threshold, origin, plan);
       // The tracker has a case for each kind, which says how to read its figure.
       default -> new ThresholdTracker(threshold, origin, Inspection.selector(metric));
     };

@@ -142,12 +142,13 @@ final class ThresholdTracker implements ThresholdEvaluator {
     return switch (metric.kind()) {
       case LATENCY, DISTRIBUTION, SHARE -> new StatisticReader(threshold, of);
       case THROUGHPUT ->
-          new TotalReader(threshold, of, (calls, all) -> calls.throughput().orElse(0));
-      case COUNT -> new TotalReader(threshold, of, (calls, all) -> (double) calls.count());
+          new TotalReader(threshold, of, (calls, _, _) -> calls.throughput().orElse(0));
+      case COUNT ->
+          new TotalReader(threshold, of, (calls, _, soFar) -> TotalReader.count(calls, soFar));
       case COUNTER -> {
         String name = metric.subject().orElseThrow();
         yield new TotalReader(
-            threshold, of, (calls, all) -> (double) all.counters().getOrDefault(name, 0L));
+            threshold, of, (_, all, _) -> (double) all.counters().getOrDefault(name, 0L));
       }
       case ERROR_RATE -> new ShareReader.Errors(of, false);
       case INTERRUPTED -> new ShareReader.Interrupted(of, any -> true);
@@ -155,7 +156,7 @@ final class ThresholdTracker implements ThresholdEvaluator {
       case CHECK_RATE -> new ShareReader.Checks(metric.subject().orElseThrow(), false);
       case DROPPED -> new ShareReader.Dropped(name -> metric.subject().orElse(name).equals(name));
       case FAILED_TIME -> new ShareReader.FailedTime(metric.subject().orElseThrow());
-      case SLOWDOWN, REDIRECTED, TARGET, COST, LEDGER, RECOVERY, FINAL_CHECK ->
+      case SLOWDOWN, STALLED_TIME, REDIRECTED, TARGET, COST, LEDGER, RECOVERY, FINAL_CHECK ->
           throw new IllegalArgumentException("not read from samples: " + metric);
     };
   }

@@ -8,27 +8,37 @@ import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.wording.RequestTotals;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Reads a throughput, a count or a custom counter. If nothing happened, a count is 0. */
 record TotalReader(Threshold threshold, Selector of, Amount amount) implements MetricReader {
   /** Finds the figure in the measurements of a second, or of the whole run. */
   interface Amount {
-    double in(Stats calls, MetricsAggregator all);
+    double in(Stats calls, MetricsAggregator all, MetricsAggregator soFar);
+  }
+
+  /** Returns the amount of a threshold on a count. */
+  static double count(Stats calls, MetricsAggregator soFar) {
+    Predicate<Stats> hasSteps =
+        scenario ->
+            soFar.count(key -> key.scenario().equals(scenario.name()) && !key.step().isEmpty()) > 0;
+    return (double) RequestTotals.of(calls, hasSteps).count();
   }
 
   @Override
   public Sample sample(RunPlan plan, Second second) {
-    return sample(second.select(of), second.counts());
+    return sample(second.select(of), second.counts(), second.whole());
   }
 
-  private Sample sample(Stats calls, MetricsAggregator counts) {
-    return Sample.of(amount.in(calls, counts), 0, 0);
+  private Sample sample(Stats calls, MetricsAggregator counts, MetricsAggregator soFar) {
+    return Sample.of(amount.in(calls, counts, soFar), 0, 0);
   }
 
   @Override
   public Optional<Sample> whole(Measurements run) {
-    Sample whole = sample(run.select(of), run.whole());
+    Sample whole = sample(run.select(of), run.whole(), run.whole());
     whole.amount *=
         divisor(
             run.periods()

@@ -8,6 +8,7 @@ import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
 import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.BuiltInCounters;
+import io.orcastrike.api.internal.PathIds;
 import io.orcastrike.core.internal.load.Grace;
 import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.Schedule;
@@ -304,7 +305,7 @@ record Warnings(Measurements run) {
     Fault.Place place = run.place(result.scenario(), result.request());
     return result.destinations().stream()
         .filter(to -> to.unexpected() >= ONE_DESTINATION * unexpected(result))
-        .filter(to -> ExpiredSessions.isOnePage(to.path()))
+        .filter(to -> !to.path().equals(Stats.OTHER) && !to.path().contains(PathIds.PLACEHOLDER))
         .map(to -> new Fault.RequestsRedirected(place, to.path(), to.count(), result.succeeded()));
   }
 

@@ -160,13 +160,12 @@ public final class AnswerWording {
   }
 
   private Headline worked() {
-    long failed = report.measured().failed() + report.warmUp().failed();
-    long all = report.measured().count() + report.warmUp().count();
+    RequestTotals all = RequestTotals.of(report.measured()).plus(RequestTotals.of(report.warmUp()));
     return new Headline(
         "%s worked: %s requests failed%s"
             .formatted(
                 plan,
-                FaultWording.of(failed, all),
+                FaultWording.of(all.failed(), all.count()),
                 report.warmUp().count() > 0 ? ", counting the warm-up" : ""));
   }
 

@@ -26,7 +26,7 @@ public record Breach(RunReport report, ThresholdResult result) {
     static Topic of(Threshold.Kind kind) {
       return switch (kind) {
         case ERROR_RATE, FAILED_TIME, LOST_CONNECTIONS, RECOVERY -> ERRORS;
-        case LATENCY, SLOWDOWN, DROPPED -> SPEED;
+        case LATENCY, SLOWDOWN, STALLED_TIME, DROPPED -> SPEED;
         case REDIRECTED, CHECK_RATE, LEDGER, FINAL_CHECK -> DATA;
         default -> OTHER;
       };
@@ -204,7 +204,10 @@ public record Breach(RunReport report, ThresholdResult result) {
   /** Tells whether a warning would only repeat this breach. */
   boolean covers(Fault warning) {
     return switch (warning) {
-      case Fault.Stall it -> period().flatMap(Period::stall).equals(Optional.of(it));
+      case Fault.Stall it ->
+          period().flatMap(Period::stall).equals(Optional.of(it))
+              || (result.kind() == Threshold.Kind.STALLED_TIME
+                  && result.subject().equals(Optional.of(it.workload())));
       case Fault.RequestsRedirected it ->
           fault().orElse(null) instanceof Fault.RequestsRedirected own
               && own.path().equals(it.path());
@@ -265,6 +268,10 @@ public record Breach(RunReport report, ThresholdResult result) {
 
   Optional<Fault> fault() {
     return worst().faults().stream().findFirst();
+  }
+
+  boolean isOfRefusedLogin() {
+    return fault().orElse(null) instanceof Fault.LoginRefused;
   }
 
   boolean hasFailed() {

@@ -25,6 +25,8 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
 
   private record Hung() implements Situation {}
 
+  private record LockedOut() implements Situation {}
+
   private record Abandoned(Fault.UsersLeft users) implements Situation {}
 
   /** The requests were slow because they waited for the test's own connections. */
@@ -73,6 +75,9 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
     if (first.fault().orElse(null) instanceof Fault.Hang) {
       return new Hung();
     }
+    if (first.isOfRefusedLogin()) {
+      return new LockedOut();
+    }
     Optional<Fault.UsersLeft> users = first.usersWhoLeft();
     if (users.isPresent()) {
       return new Abandoned(users.get());
@@ -106,6 +111,7 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
           "%s%s could not be reached"
               .formatted(report.info().targets().size() > 1 ? "a server of " : "", plan);
       case Hung() -> "%s hung at %s".formatted(plan, report.info().peak());
+      case LockedOut() -> "nobody got into " + plan;
       case Abandoned(Fault.UsersLeft users) ->
           "%s users of %s left %s"
               .formatted(

@@ -170,6 +170,10 @@ public record FaultWording(int drones) {
               .advising(
                   "add require(HttpCheck.notRedirected()) to %s or, if its redirects are intended, acceptStatus(302)"
                       .formatted(place(it.place())));
+      case Fault.LoginRefused it ->
+          say(
+              "the login showed its form again, and %s of %s ended at %s",
+              Formats.plural(it.redirected(), "call"), place(it.place()), it.path());
       case Fault.ConnectionsLost it ->
           say("%s lost %s connections", scenario(it.scenario()), of(it.lost(), it.total()))
               .adding(cause(it.cause(), it.lost()));

@@ -70,6 +70,7 @@ public final class MetricWords {
       case REDIRECTED -> "redirected calls of " + name;
       case DROPPED -> "dropped arrivals" + (metric.subject().isEmpty() ? "" : " of " + name);
       case FAILED_TIME -> "time that " + name + " lost to errors";
+      case STALLED_TIME -> "time that " + name + " lost to stalls";
       case CHECK_RATE -> "pass rate of " + name;
       case COUNTER -> "count of " + name;
       case SHARE -> "share of " + name;

@@ -45,6 +45,11 @@ public final class NextStepChooser {
           "if the sessions expired, make them outlast the run, or log in again. If the redirect is"
               + " intended, add acceptStatus(302) to the call");
 
+  private static final List<Line> CHECK_LOGIN =
+      say(
+          "check the name and the password that the test sends. If the login is meant to fail, add"
+              + " require(HttpCheck.redirectedTo(…)) to the pages");
+
   private static final List<Line> CHECK_ADDRESS =
       say("check the address in the test, and that the service is running");
 
@@ -171,6 +176,7 @@ public final class NextStepChooser {
             error.map(it -> BY_STATUS.get(it.key().status())).map(NextSteps::say),
             oneIteration(wrong, error).map(step -> join(step, alsoLog)),
             row(kind == Kind.LEDGER, say("look for those ids in the service's log")),
+            row(wrong.isOfRefusedLogin(), CHECK_LOGIN),
             row(kind == Kind.REDIRECTED, KEEP_SESSIONS),
             row(isInLog, log),
             row(wrong.mayBeDueToSlowness() && symptoms.isSlow(), afterProbes(worst, log)))

@@ -80,7 +80,7 @@ public record Period(
       return Optional.empty();
     }
     Duration slack = Collections.min(List.of(SLACK, failed.until().orElse(end).minus(from)));
-    boolean namesItsStart = result.kind() == Threshold.Kind.REDIRECTED;
+    boolean namesItsStart = result.kind() == Threshold.Kind.REDIRECTED && from.isPositive();
     return Optional.of(
         new Period(
             namesItsStart || !beganAtStart(report, result, from, slack)

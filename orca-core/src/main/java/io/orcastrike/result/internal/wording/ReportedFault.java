@@ -60,6 +60,7 @@ public record ReportedFault(RunReport report, Fault fault, List<Fault> faults) {
         case Fault.Stall it -> SERVICE_WARNING;
         case Fault.Hang it -> SERVICE_WARNING;
         case Fault.RequestsRedirected it -> SERVICE_WARNING;
+        case Fault.LoginRefused it -> SERVICE_WARNING;
         case Fault.ConnectionsLost it -> SERVICE_WARNING;
         case Fault.ConnectionsEnded it -> SERVICE_WARNING;
         case Fault.RequestsRetried it -> SERVICE_WARNING;

@@ -240,6 +240,7 @@ public final class ThresholdWording {
           case LOST_CONNECTIONS -> "lostConnections()";
           case INTERRUPTED -> "interrupted()";
           case FAILED_TIME -> "failedTime(%s)".formatted(subject);
+          case STALLED_TIME -> "stalledTime(%s)".formatted(subject);
           case DROPPED -> "dropped(%s)".formatted(subject);
           case CHECK_RATE -> "checkRate(%s)".formatted(subject);
           default -> "slowdown()";

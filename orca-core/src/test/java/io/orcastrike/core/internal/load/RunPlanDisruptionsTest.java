@@ -27,7 +27,7 @@ class RunPlanDisruptionsTest {
   }
 
   private static PlanOverrides overrides(Optional<SteadyLoad> steady, String... only) {
-    return new PlanOverrides(1, 1, 1, Optional.empty(), steady, List.of(), List.of(only));
+    return new PlanOverrides(1, 1, 1, Optional.empty(), steady, List.of(), List.of(only), false);
   }
 
   private static void assertSkips(RunPlan run) {

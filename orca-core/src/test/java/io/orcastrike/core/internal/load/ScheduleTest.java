@@ -95,7 +95,7 @@ class ScheduleTest {
         Plans.of(users(1).hold(ofSeconds(9)).pauseBetween(ofSeconds(1), ofSeconds(3)), it -> {});
     PlanOverrides overrides =
         new PlanOverrides(
-            seed, 1, pauseScale, Optional.empty(), Optional.empty(), List.of(), List.of());
+            seed, 1, pauseScale, Optional.empty(), Optional.empty(), List.of(), List.of(), false);
     Schedule schedule =
         RunPlan.of(plan, overrides, Plan.class.getClassLoader()).schedules().getFirst();
     return LongStream.range(0, 200)

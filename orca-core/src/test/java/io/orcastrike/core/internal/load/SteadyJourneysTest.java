@@ -103,7 +103,8 @@ class SteadyJourneysTest {
     double rate = 1.0 / (journey.toSeconds() + 30);
     SteadyLoad load = new SteadyLoad(rate, Duration.ZERO, journey, ofSeconds(30));
     PlanOverrides overrides =
-        new PlanOverrides(1, 1, 1, Optional.empty(), Optional.of(load), List.of(), List.of());
+        new PlanOverrides(
+            1, 1, 1, Optional.empty(), Optional.of(load), List.of(), List.of(), false);
     Bench bench = new Bench(RunPlan.of(plan, overrides, getClass().getClassLoader()), 0, 1);
     bench.load.start();
     return bench.at(0).until(() -> waiting.get() == 1);

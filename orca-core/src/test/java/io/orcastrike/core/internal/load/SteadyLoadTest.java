@@ -219,6 +219,7 @@ class SteadyLoadTest {
   }
 
   private static PlanOverrides overrides(Optional<SteadyLoad> load, Threshold... thresholds) {
-    return new PlanOverrides(1, 1, 1, Optional.empty(), load, List.of(thresholds), List.of());
+    return new PlanOverrides(
+        1, 1, 1, Optional.empty(), load, List.of(thresholds), List.of(), false);
   }
 }

@@ -132,7 +132,7 @@ class EncodedPlanTest {
   private static RunPlan run(Plan plan, String only) {
     List<String> names = only.isEmpty() ? List.of() : List.of(only);
     PlanOverrides overrides =
-        new PlanOverrides(7, 2, 1, Optional.empty(), Optional.empty(), List.of(), names);
+        new PlanOverrides(7, 2, 1, Optional.empty(), Optional.empty(), List.of(), names, false);
     return RunPlan.of(plan, overrides, EncodedPlanTest.class.getClassLoader());
   }
 }

@@ -35,6 +35,7 @@ class EncodedThresholdTest {
           Metric.dropped(),
           Metric.dropped(NAME),
           Metric.failedTime(NAME),
+          Metric.stalledTime(NAME),
           Metric.checkRate(NAME),
           Metric.counter(NAME),
           Metric.share(NAME),
@@ -89,7 +90,17 @@ class EncodedThresholdTest {
             .test("")
             .overrides(
                 new EncodedOverrides(
-                    0, 1, 1, 0, 0, 0, 0, 0, List.of(EncodedThreshold.of(threshold)), List.of()))
+                    0,
+                    1,
+                    1,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    List.of(EncodedThreshold.of(threshold)),
+                    List.of(),
+                    false))
             .min(1)
             .max(1)
             .build();

@@ -296,7 +296,8 @@ class MessageLimitsTest {
   private static Message.Batch streaks(int count, String scenario, String path, long toMicros) {
     RedirectStreak.Request request = new RedirectStreak.Request("shoppers", scenario, "cart");
     List<RedirectStreak> streaks =
-        Collections.nCopies(count, new RedirectStreak(request, path, true, 3, 0, toMicros, 0));
+        Collections.nCopies(
+            count, new RedirectStreak(request, path, 0, true, false, 3, 0, toMicros, 0));
     return batch(
         snapshot ->
             snapshot.drone(

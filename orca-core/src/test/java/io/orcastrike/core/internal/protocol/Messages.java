@@ -56,7 +56,8 @@ final class Messages {
                         Optional.of(
                             new SteadyLoad(1 / 3.0, Duration.ofSeconds(5), Duration.ofSeconds(30))),
                         List.of(Threshold.parse("p95(step pay) < 800 ms")),
-                        List.of("buy")))
+                        List.of("buy"),
+                        false))
                 .tags(Map.of("url", HOSTILE))
                 .note(HOSTILE)
                 .traceUrl(HOSTILE)
@@ -113,7 +114,8 @@ final class Messages {
                                 .step(HOSTILE)
                                 .below(Duration.ofMillis(800))
                                 .until(Duration.ofMinutes(9)))),
-                    List.of("buy")))
+                    List.of("buy"),
+                    false))
             .min(1)
             .max(1_000)
             .nonce(Long.MAX_VALUE)

@@ -26,6 +26,7 @@ import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.internal.wording.RequestTotals;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -142,7 +143,7 @@ class ObservedValuesTest {
 
   @Test
   void observesTheReportsCounts() {
-    assertObserves(count(), stats -> (double) stats.count());
+    assertObserves(count(), stats -> (double) RequestTotals.of(stats).count());
   }
 
   @Test

@@ -48,6 +48,6 @@ class TotalReaderTest {
   }
 
   private static TotalReader reader(Threshold threshold) {
-    return new TotalReader(threshold, Selector.ALL, (calls, all) -> 0);
+    return new TotalReader(threshold, Selector.ALL, (_, _, _) -> 0);
   }
 }

@@ -59,6 +59,7 @@ class FaultWordingTest {
           new Fault.Hang("load", PAY, SINCE, true),
           new Fault.RequestsRedirected(
               new Fault.Place("buy", "settings", false), "/user/login", 62, 91),
+          new Fault.LoginRefused(new Fault.Place("buy", "settings", false), "/user/login", 62),
           new Fault.ConnectionsLost("a", "websocket", 9, 15, RESET),
           new Fault.ConnectionsEnded("websocket", 9, 15),
           new Fault.RequestsRetried(9, 15),

@@ -12,6 +12,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.wording.Breach;
+import io.orcastrike.result.internal.wording.RequestTotals;
 import io.orcastrike.result.internal.wording.ThresholdResults;
 import java.time.Duration;
 import java.util.Collections;
@@ -198,8 +199,8 @@ final class RequestFigures {
   /** Gives the total, to which a threshold on all failed requests refers. */
   private String note(List<Row> rows) {
     Stats all = report.measured();
-    long count = rows.stream().mapToLong(row -> row.stats.count()).sum();
-    long failed = rows.stream().mapToLong(row -> row.stats.failed()).sum();
+    long count = RequestTotals.of(all).count();
+    long failed = RequestTotals.of(all).failed();
     StringJoiner note = new StringJoiner("; ");
     if (rows.size() > MAX_ROWS) {
       note.add(more(rows.size() - MAX_ROWS));

@@ -87,6 +87,7 @@ public record FigureOverTime(
         switch (kind) {
           case LATENCY, SLOWDOWN, DROPPED, INTERRUPTED, COST ->
               Stream.of(times, successes, failures);
+          case STALLED_TIME -> Stream.of(successes, times);
           case RECOVERY -> Stream.of(failures, times);
           case FAILED_TIME, LOST_CONNECTIONS -> Stream.of(failures, successes);
           case REDIRECTED, CHECK_RATE, FINAL_CHECK, COUNTER, DISTRIBUTION, SHARE -> Stream.empty();

@@ -13,11 +13,11 @@ import io.orcastrike.report.internal.text.ProgressSummary;
 import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
-import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.StatsData;
+import io.orcastrike.result.internal.wording.RequestTotals;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -158,7 +158,7 @@ final class LiveSections {
   }
 
   private void writeCounts(ProgressSummary now) {
-    Stats all = now.overall();
+    RequestTotals all = RequestTotals.of(now.overall());
     html.element(
         "p",
         "Overall: %s, %s failed"

@@ -6,11 +6,14 @@ import io.orcastrike.report.internal.table.BlamedRows;
 import io.orcastrike.report.internal.table.StepRow;
 import io.orcastrike.report.internal.table.StepTable;
 import io.orcastrike.report.internal.table.Table;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The table of requests, with other times and the statuses folded below it. */
@@ -40,7 +43,9 @@ final class StepsSection {
     Function<StepRow, String[]> attributes =
         row ->
             new String[] {
-              "data-row", String.valueOf(indexes.get(row)), "class", style(row, blamed)
+              "data-row", String.valueOf(indexes.get(row)),
+              "data-between", betweenRequests(row, rows),
+              "class", style(row, blamed)
             };
     Table<StepRow> steps = StepTable.steps(rows, blamed, MAX_ROWS);
     HtmlTable.write(html, "steps-table", "Requests by scenario and name", steps, attributes);
@@ -91,5 +96,15 @@ final class StepsSection {
       HtmlTable.write(html, id + "-table", summary, table, attributes);
       html.end();
     }
+  }
+
+  /** Lists the indexes of the rows that are part of a total, but not of its count. */
+  private static String betweenRequests(StepRow total, List<StepRow> rows) {
+    return IntStream.range(0, total.isTotal() ? rows.size() : 0)
+        .filter(i -> total.scenario().isEmpty() || total.scenario().equals(rows.get(i).scenario()))
+        .filter(i -> rows.get(i).stats().kind() == Stats.Kind.UNNAMED)
+        .filter(i -> rows.get(i).stats().timesMicros().isEmpty())
+        .mapToObj(String::valueOf)
+        .collect(Collectors.joining(" "));
   }
 }

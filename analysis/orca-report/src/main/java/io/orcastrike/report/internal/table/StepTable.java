@@ -7,6 +7,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.DisruptionResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.wording.RequestTotals;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -159,7 +160,8 @@ public final class StepTable {
         .toList();
   }
 
-  private static Optional<String> notCounted(Stats requests, String period) {
+  private static Optional<String> notCounted(Stats all, String period) {
+    RequestTotals requests = RequestTotals.of(all);
     return requests.count() == 0
         ? Optional.empty()
         : Optional.of(
@@ -192,7 +194,7 @@ public final class StepTable {
     if (rows.stream().anyMatch(row -> row.stats().kind() == Stats.Kind.UNNAMED)) {
       notes.add(
           "The row \"between requests\" counts iterations that failed in the test's code, or only"
-              + " waited. The totals of this table count each as a request.");
+              + " waited. They are no requests, but the share that failed includes them.");
     }
     if (rows.stream()
         .anyMatch(
@@ -214,7 +216,7 @@ public final class StepTable {
 
   private static Table<StepRow> withCounts(Table<StepRow> table, String failed) {
     return table
-        .count("count", row -> row.stats().count())
+        .count("count", row -> RequestTotals.of(row.stats()).count())
         .number("ok/s", row -> row.stats().throughput().orElse(Double.NaN), Formats::threeDigits)
         .errorRate(failed, StepRow::errorRate);
   }

@@ -189,7 +189,8 @@ class SteadyRunTest {
                 Optional.of(new SteadyLoad(1 / 3.0, SETTLE, Duration.ofMinutes(2), HOLD)),
                 List.of(
                     EASY, Metric.p99().scenario("a b").step("c").below(SETTLE).over(HOLD).abort()),
-                List.of("a b")))) {
+                List.of("a b"),
+                false))) {
       Message.Invitation invitation =
           InvitationBuilder.builder()
               .rowsDigest("")

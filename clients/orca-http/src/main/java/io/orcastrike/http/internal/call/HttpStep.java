@@ -120,6 +120,7 @@ public final class HttpStep {
         loadResources(received);
       }
       reportRedirect(received);
+      new LoginWatch(call, session).follow(received, request);
       failIfRejected();
     } catch (LeakException e) {
       reply = e.reply();

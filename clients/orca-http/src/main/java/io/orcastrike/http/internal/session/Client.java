@@ -7,6 +7,7 @@ import io.orcastrike.http.internal.encoding.BoundedCache;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.exchange.BodyFiles;
 import io.orcastrike.http.internal.exchange.Reply;
+import io.orcastrike.http.internal.exchange.Request;
 import io.orcastrike.http.internal.exchange.Route;
 import io.orcastrike.http.internal.exchange.TokenMask;
 import io.orcastrike.http.internal.json.JsonTemplates;
@@ -42,6 +43,7 @@ public final class Client implements AutoCloseable {
   private final JsonTemplates templates = new JsonTemplates();
   private final BoundedCache<Route.Key, Route> routes = new BoundedCache<>(this::newRoute);
   private final Map<String, String> destinations = new ConcurrentHashMap<>();
+  private final Map<String, Boolean> sendsPassword = new ConcurrentHashMap<>();
 
   /** The pool for users that have no connections of their own. */
   private final Connections shared;
@@ -100,7 +102,7 @@ public final class Client implements AutoCloseable {
 
   /**
    * Returns the masked path at which a call ended. Searching a call for its tokens costs more than
-   * sending it, so the first path stands for all that differ from it only in their ids.
+   * sending it, so the first path decides for all that differ from it only in their ids.
    */
   public String destination(String path, Reply reply) {
     // Folding allocates, and a path without ids is its own key.
@@ -112,7 +114,19 @@ public final class Client implements AutoCloseable {
         destinations.put(key, masked);
       }
     }
-    return masked;
+    return masked.equals(path) || PathIds.fold(masked).equals(key) ? path : masked;
+  }
+
+  /** Tells whether the calls of a name send a password. The first one that has a body decides. */
+  public boolean sendsPassword(String name, Request request) {
+    if (request.body() == null) {
+      return false;
+    }
+    Boolean known = sendsPassword.get(name);
+    if (known != null || sendsPassword.size() >= BoundedCache.MAX_ENTRIES) {
+      return Boolean.TRUE.equals(known);
+    }
+    return sendsPassword.computeIfAbsent(name, _ -> TokenMask.hasPassword(request.body()));
   }
 
   /** Returns the state of an iteration's user, and creates it on first use. */

@@ -2,6 +2,7 @@ package io.orcastrike.http.internal.session;
 
 import io.orcastrike.http.internal.cache.ResourceCache;
 import io.orcastrike.http.internal.cookie.CookieJar;
+import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.exchange.DefaultHeaders;
 import io.orcastrike.http.internal.wire.Connections;
 import java.time.InstantSource;
@@ -25,6 +26,19 @@ public final class UserState implements AutoCloseable {
   private final CookieJar cookies = new CookieJar(InstantSource.system());
   private final AtomicReference<DefaultHeaders> headers;
   private volatile List<RecentToken> tokens = List.of();
+  private volatile @Nullable SentPassword sentPassword;
+  private volatile @Nullable RequestAddress page;
+
+  /**
+   * A call that sent a password.
+   *
+   * @param form the paths of its form, as long as the user has seen no other page; otherwise none
+   */
+  public record SentPassword(String step, List<String> form) {
+    public boolean wasRefused() {
+      return !form.isEmpty();
+    }
+  }
 
   UserState(@Nullable Connections own, DefaultHeaders headers) {
     this.own = own;
@@ -51,6 +65,24 @@ public final class UserState implements AutoCloseable {
 
   public CookieJar cookies() {
     return cookies;
+  }
+
+  /** Returns the user's last login; null if there was none. */
+  public @Nullable SentPassword sentPassword() {
+    return sentPassword;
+  }
+
+  public void sentPassword(SentPassword login) {
+    sentPassword = login;
+  }
+
+  /** Returns where the user's last call ended; null if that is unknown. */
+  public @Nullable RequestAddress page() {
+    return page;
+  }
+
+  public void page(RequestAddress address) {
+    page = address;
   }
 
   /** Returns the user's last tokens, the newest first. */

@@ -16,7 +16,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Threshold.Kind;
 import io.orcastrike.result.Verdict;
-import io.orcastrike.result.internal.wording.ReportedFault.Part;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 
@@ -210,7 +209,7 @@ class BrokenTargetsTest extends Cases {
             it -> call(it, "call", now() > 6 && now() < 16 ? (long) ((16 - now()) * 1000) : 50))
         .threshold(p99().below(ofMillis(500)));
 
-    assertPasses(drones, Part.SERVICE_WARNING);
+    assertFails(drones, Kind.STALLED_TIME);
   }
 
   @Case

@@ -133,7 +133,7 @@ class ExpiredSessionsTest extends Cases {
     load(
         open(5, 30),
         it -> {
-          get(it, "latest", now() < 10 ? DIRECT : "/orders/4711");
+          get(it, "latest", now() < 10 ? DIRECT : "/orders/" + it.number());
           get(it, "search", now() < 10 ? DIRECT : it.number() % 2 == 0 ? "/tea" : "/cake");
         });
 
@@ -250,6 +250,76 @@ class ExpiredSessionsTest extends Cases {
     assertHealthy(drones);
   }
 
+  @Case
+  void failsIfSessionsExpireAtALoginPageWhosePathHasIds(int drones) throws Exception {
+    load(USERS, it -> get(it, "account", now() < 10 ? DIRECT : "/0b1f6c52/oauth2/v2.0/authorize"));
+
+    assertThat(assertExpired(drones).loadAnswer().firstLine())
+        .contains("/{id}/oauth2/{id}/authorize");
+  }
+
+  @Case
+  void passesIfEachUserEndsAtAPageOfItsOwn(int drones) throws Exception {
+    load(
+        users(3).hold(ofSeconds(30)),
+        it -> get(it, "me", now() < 10 ? DIRECT : "/u/1" + it.user()));
+
+    assertHealthy(drones);
+  }
+
+  @Case
+  void passesAStartPageThatSendsUsersOnAfterALateLogin(int drones) throws Exception {
+    load(USERS, it -> getAfter(now() < 10 ? "" : "log in", false, it, now() < 10 ? DIRECT : "/in"));
+
+    assertHealthy(drones);
+  }
+
+  @Case
+  void passesSuchAStartPageIfUsersRegisteredBefore(int drones) throws Exception {
+    load(
+        USERS,
+        it -> getAfter(now() < 10 ? "register" : "log in", false, it, now() < 10 ? DIRECT : "/in"));
+
+    assertHealthy(drones);
+  }
+
+  /** Each redirect then starts with a user's first call after the password. */
+  @Case
+  void failsArrivalsWhoseLoginsStopWorking(int drones) throws Exception {
+    load(open(5, 30), it -> getAfter("log in", false, it, now() < 15 ? DIRECT : "/login"));
+
+    assertExpired(drones);
+  }
+
+  @Case
+  void failsIfSessionsLastOnlyForTheFirstIterationAfterALogin(int drones) throws Exception {
+    load(USERS, it -> getAfter("log in", false, it, now() < 0.5 ? DIRECT : "/login"));
+
+    assertExpired(drones);
+  }
+
+  @Case
+  void failsAShortRunInWhichEveryLoginIsRefused(int drones) throws Exception {
+    load(iterations(6).users(3), it -> getAfter("log in", true, it, "/login"));
+
+    assertThat(assertExpired(drones).loadAnswer().toString())
+        .contains("nobody got into case", "6 calls of \"account\" ended at /login", "password");
+  }
+
+  @Case
+  void passesIfOnlyTheLastLoginsAreRefused(int drones) throws Exception {
+    load(open(5, 30), it -> getAfter("log in", now() > 28, it, now() > 28 ? "/login" : DIRECT));
+
+    assertHealthy(drones);
+  }
+
+  private void getAfter(String login, boolean wasRefused, Iteration it, String endsAt)
+      throws Exception {
+    ClientRequest request = ClientIteration.of(it).request("account");
+    request.afterLogin(login, wasRefused);
+    get(request, endsAt, false);
+  }
+
   private Plan.Builder load(LoadProfile load, Scenario visit) {
     return plan.load("customers", load).scenario("visit", visit);
   }
@@ -295,7 +365,10 @@ class ExpiredSessionsTest extends Cases {
   }
 
   private void get(Iteration it, String name, String endsAt, boolean isExpected) throws Exception {
-    ClientRequest request = ClientIteration.of(it).request(name);
+    get(ClientIteration.of(it).request(name), endsAt, isExpected);
+  }
+
+  private void get(ClientRequest request, String endsAt, boolean isExpected) throws Exception {
     request.run(
         () -> {
           run.sleep(endsAt.equals(DIRECT) ? 900 : 10);

@@ -4,6 +4,7 @@ import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.failedTime;
 import static io.orcastrike.api.Metric.p95;
+import static io.orcastrike.api.Metric.stalledTime;
 import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
@@ -361,7 +362,8 @@ class StoriesTest extends Cases {
                 OPEN, it -> Answer.ERROR.when(it.isPay() && it.n % 5 > 0), errorRate().below(0.5))),
         Named.of(
             "users collapse after from",
-            new Story(USERS, it -> Answer.SLOW.when(it.second > 100), P95.from(ofSeconds(10)))));
+            new Story(USERS, it -> Answer.SLOW.when(it.second > 100), P95.from(ofSeconds(10)))
+                .and(stalledTime("load").atMost(1))));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -374,7 +376,7 @@ class StoriesTest extends Cases {
 
   @Test
   void warnsOfAStallThatIsTooShortToFailTheRun() throws Exception {
-    write(recommended(USERS, it -> Answer.TIMEOUT.when(it.between(100, 130))));
+    write(recommended(USERS, it -> Answer.TIMEOUT.when(it.between(100, 110))));
 
     assertPasses(1, Part.SERVICE_WARNING);
   }

@@ -5,6 +5,7 @@ import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.Redirect;
 import io.orcastrike.core.internal.metrics.Reply;
+import io.orcastrike.core.internal.recorder.LastLogin;
 import io.orcastrike.core.internal.recorder.MeasuredPeriod;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
@@ -315,9 +316,9 @@ final class Replay {
       Redirect to = call.harm() == History.Harm.REDIRECTED ? new Redirect("/login", false) : null;
       scenario.recordRequest(step, recorded(call), new Reply("", 0, 0, false, to));
       if (call.succeeded() && to == null) {
-        step.streak().served(nanos(call.begin()), call.isFirstVisit());
+        step.streak().served(nanos(call.begin()), LastLogin.NONE, call.isFirstVisit());
       } else if (call.succeeded()) {
-        step.streak().redirected(to.path(), nanos(call.lap()), nanos(call.end()));
+        step.streak().redirected(to.path(), LastLogin.NONE, nanos(call.lap()), nanos(call.end()));
       }
       if (call.failed()) {
         recordError(scenario, step, call);

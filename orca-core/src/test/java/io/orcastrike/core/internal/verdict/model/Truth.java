@@ -391,6 +391,9 @@ final class Truth {
         rule(load.name() + " dropped", isJudged && dropped(load) > 0.01 * slack);
         return;
       }
+      rule(
+          load.name() + " stalled",
+          stalledSeconds(load) > Math.max(5, 0.1 * load.seconds()) * slack);
       List<Call> failed = failures(load);
       if (!hasLimit(Figure.FAILED_TIME, load)
           && only(failed, call -> isHarsh || !call.isWarmUp()).size() >= min) {
@@ -423,6 +426,48 @@ final class Truth {
         Predicate<List<Call>> isJudged = calls -> !mayHang(calls, since);
         rule(load.name() + " hung", isHarsh ? steps.anyMatch(isJudged) : steps.allMatch(isJudged));
       }
+    }
+
+    /** Adds up the silences in which three requests waited beyond a limit, and unusually long. */
+    private double stalledSeconds(Load load) {
+      List<Call> requests = only(of(load), call -> call.type() == Type.REQUEST && isRecorded(call));
+      double sum = 0;
+      for (int i = 1; i < requests.size(); i++) { // in the order of their ends
+        double from = requests.get(i - 1).end();
+        double to = requests.get(i).end();
+        double longest = to - from - blur / 2; // Orca may be wrong by a second
+        if (longest >= 2) {
+          sum +=
+              requests.stream()
+                  .filter(call -> call.end() >= to && call.end() <= to + (isHarsh ? 2 : 1))
+                  .map(call -> waited(call, Math.min(call.took(), longest), from, to, requests))
+                  .sorted(Comparator.reverseOrder())
+                  .skip(MIN_CASES - 1)
+                  .findFirst()
+                  .orElse(0.0);
+        }
+      }
+      return sum;
+    }
+
+    /** Returns how much of a call's wait in a silence counts. */
+    private double waited(Call call, double wait, double from, double to, List<Call> requests) {
+      List<Call> usual =
+          only(
+              requests,
+              it -> it.name().equals(call.name()) && it.succeeded() && it.end() <= to + 2);
+      int fast = only(usual, it -> 10 * it.took() * slack < wait).size();
+      boolean isWarm = !usual.isEmpty() && usual.getFirst().end() <= from;
+      boolean isUnusual = isHarsh ? fast > 0 : fast > 0.2 * usual.size();
+      if (wait < 2 * slack || !isWarm || !isUnusual || !(isHarsh || call.succeeded())) {
+        return 0;
+      }
+      double edge = blur / 4;
+      return limits.stream()
+          .filter(it -> it.figure().isTime() && it.covers(call) && exceeds(it, wait))
+          .mapToDouble(it -> it.period().overlap(call.trip().load(), to - wait + edge, to - edge))
+          .max()
+          .orElse(0);
     }
 
     /**

@@ -81,7 +81,9 @@ function fillSteps(page) {
     const ended = succeeded + failed;
     const rate = ended === 0 ? null : succeeded / Math.max(1, seconds);
     const errors = ended === 0 ? null : failed / ended;
-    setCell(cells[FIRST_FIGURE], count(ended), ended);
+    const between = (line.dataset.between?.match(/\d+/g) ?? []).map((row) => page.sums[Number(row)]);
+    const requests = between.reduce((rest, sum) => rest - sum.succeeded - sum.failed, ended);
+    setCell(cells[FIRST_FIGURE], count(requests), requests);
     setCell(cells[FIRST_FIGURE + 1], threeDigits(rate), rate);
     setCell(cells[FIRST_FIGURE + 2], percentNumber(errors ?? NaN), errors);
     markErrors(cells[FIRST_FIGURE + 2]);

@@ -1,0 +1,55 @@
+package io.orcastrike.http.internal.call;
+
+import io.orcastrike.api.client.ClientRequest;
+import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.exchange.Reply;
+import io.orcastrike.http.internal.session.Session;
+import io.orcastrike.http.internal.session.UserState;
+import io.orcastrike.http.internal.session.UserState.SentPassword;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+
+/** Follows a user's logins, so that the verdict can tell what a redirect means. */
+record LoginWatch(Call call, Session session) {
+  /** Notes a call that has succeeded, and reports the login that came before it. */
+  void follow(Reply reply, ClientRequest request) throws IOException {
+    boolean isLogin =
+        reply.status() < 400 && session.client().sendsPassword(call.name(), call.request());
+    if (!isLogin && !session.mayHaveState()) {
+      return;
+    }
+    UserState user = session.state();
+    RequestAddress end = reply.redirect().orElse(reply.hop().address());
+    SentPassword last = user.sentPassword();
+    if (isLogin) {
+      user.sentPassword(
+          new SentPassword(
+              call.name(),
+              formShownAgain(
+                  reply, Objects.requireNonNullElse(user.page(), call.request().hop().address()))));
+    } else if (last != null) {
+      boolean isAtForm = last.wasRefused() && last.form().contains(end.plainPath());
+      if (last.wasRefused() && !isAtForm && reply.isHtml()) {
+        user.sentPassword(new SentPassword(last.step(), List.of()));
+      }
+      request.afterLogin(last.step(), isAtForm);
+    }
+    user.page(end);
+  }
+
+  /**
+   * Returns the paths of the login's form if the login has unexpectedly ended at it; otherwise
+   * none.
+   *
+   * @param page where the user was before
+   */
+  private List<String> formShownAgain(Reply reply, RequestAddress page) throws IOException {
+    String end = reply.hop().address().plainPath();
+    boolean isBack =
+        end.equals(page.plainPath()) || end.equals(call.request().hop().address().plainPath());
+    return isBack && !call.checks().expectsRedirect(reply) && reply.asksForPassword()
+        ? List.of(end, page.plainPath())
+        : List.of();
+  }
+}
