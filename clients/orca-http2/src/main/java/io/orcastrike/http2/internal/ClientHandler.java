@@ -299,7 +299,7 @@ final class ClientHandler extends Http2ConnectionHandler {
     @Override
     public void onGoAwayReceived(int lastStreamId, long code, ByteBuf debugData) {
       lastAccepted = lastStreamId;
-      idleClock.stop(); // a request that crosses a GOAWAY can be sent again
+      idleClock.announcedCloseAt(System.nanoTime());
       lease.retire();
       if (serverFailed) {
         return; // the first error is the cause

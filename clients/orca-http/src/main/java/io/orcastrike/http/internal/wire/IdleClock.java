@@ -83,6 +83,14 @@ public final class IdleClock {
     stop();
   }
 
+  /** Notes a GOAWAY. A request that crosses one can be sent again, so it only ends a trial. */
+  public void announcedCloseAt(long instant) {
+    if (isOnTrial) {
+      closedAt(instant);
+    }
+    stop();
+  }
+
   /** Notes that the end of the connection will say nothing about the server's idle timeout. */
   public void stop() {
     isStopped = true;
@@ -102,7 +110,7 @@ public final class IdleClock {
   /** Notes that the end of the trial has come. */
   public void endTrial() {
     if (!isStopped) {
-      origin.forget();
+      origin.outlived();
     }
     stop();
   }

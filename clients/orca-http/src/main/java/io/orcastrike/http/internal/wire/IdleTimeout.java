@@ -25,6 +25,7 @@ final class IdleTimeout {
   private volatile long learned = UNKNOWN;
   private long recent = UNKNOWN;
   private int trials;
+  private boolean isConfirmed;
   private long nextTrial = System.nanoTime();
 
   /** Returns the time, or {@link #UNKNOWN}. */
@@ -37,11 +38,8 @@ final class IdleTimeout {
     learned = Math.min(learned, rest);
     recent = Math.min(recent, rest);
     if (wasTrial) {
-      nextTrial = System.nanoTime();
-      if (++trials % TRIALS == 0) {
-        learned = recent;
-        recent = UNKNOWN;
-      }
+      isConfirmed = true;
+      endTrial();
     }
   }
 
@@ -59,9 +57,25 @@ final class IdleTimeout {
     return OptionalLong.of(nextTrial);
   }
 
-  /** Notes that a connection was still open at the end of its trial. */
-  synchronized void forget() {
-    learned = UNKNOWN;
-    recent = UNKNOWN;
+  /**
+   * Notes that a connection was still open at the end of its trial. If other trials have confirmed
+   * the time, it may just have reached another server behind the same address.
+   */
+  synchronized void outlived() {
+    if (isConfirmed) {
+      endTrial();
+    } else {
+      learned = UNKNOWN;
+      recent = UNKNOWN;
+    }
+    isConfirmed &= learned != UNKNOWN;
+  }
+
+  private void endTrial() {
+    nextTrial = System.nanoTime();
+    if (++trials % TRIALS == 0) {
+      learned = recent;
+      recent = UNKNOWN;
+    }
   }
 }
