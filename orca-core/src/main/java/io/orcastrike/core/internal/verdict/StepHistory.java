@@ -70,6 +70,10 @@ final class StepHistory {
       withoutLag.add(other.withoutLag);
       bestCase.add(other.bestCase);
     }
+
+    void compact() {
+      List.of(times, withoutLag, bestCase).forEach(TimeCounts::compact);
+    }
   }
 
   /**
@@ -84,6 +88,7 @@ final class StepHistory {
       slots = new TreeMap<>();
       secondsPerSlot *= 2;
       finer.values().forEach(calls -> slot(calls.from).add(calls));
+      slots.values().forEach(Calls::compact);
     }
     for (Distribution.Bucket bucket : micros) {
       maxMicros = Math.max(maxMicros, bucket.upTo());
@@ -91,6 +96,7 @@ final class StepHistory {
       slot.times.add(bucket.upTo(), bucket.count());
       slot.withoutLag.add(bucket.upTo() - lagMicros, bucket.count());
       slot.bestCase.add(bucket.upTo() - allLagMicros, bucket.count());
+      slot.compact();
     }
   }
 

@@ -23,7 +23,8 @@ final class TimeCounts {
   /** An entry has its bucket above this many bits, and its count in them. */
   private static final int COUNT_BITS = 51;
 
-  private static final long COUNT_MASK = (1L << COUNT_BITS) - 1;
+  private static final long MAX_COUNT = (1L << COUNT_BITS) - 1;
+  private static final int MAX_COMPACT = 24;
 
   /** The buckets that have calls, in ascending order. So slow calls take no more room than fast. */
   private long[] entries = {};
@@ -38,23 +39,56 @@ final class TimeCounts {
   }
 
   void add(TimeCounts other) {
-    for (long entry : other.entries) {
-      addTo((int) (entry >> COUNT_BITS), entry & COUNT_MASK);
+    for (int i = 0; i < other.entries.length; i++) {
+      addTo(other.bucketAt(i), other.countAt(i));
     }
     total += other.total;
     sumMicros += other.sumMicros;
   }
 
   private void addTo(int bucket, long count) {
-    long empty = (long) bucket << COUNT_BITS;
-    int found = Arrays.binarySearch(entries, empty);
+    int found = Arrays.binarySearch(entries, entry(bucket, 0));
     int at = found < 0 ? -found - 1 : found;
-    if (at == entries.length || entries[at] >> COUNT_BITS != bucket) {
+    if (at == entries.length || bucketAt(at) != bucket) {
       entries = Arrays.copyOf(entries, entries.length + 1);
       System.arraycopy(entries, at, entries, at + 1, entries.length - at - 1);
-      entries[at] = empty;
+      entries[at] = entry(bucket, 0);
     }
-    entries[at] = empty + Math.min((entries[at] & COUNT_MASK) + count, COUNT_MASK);
+    entries[at] = entry(bucket, countAt(at) + count);
+  }
+
+  /**
+   * Merges the neighbours that differ least, until at most {@link #MAX_COMPACT} buckets are left.
+   * Times that are spread from 5 s to 30 s are then accurate to 8%.
+   */
+  void compact() {
+    while (entries.length > MAX_COMPACT) {
+      int at = 1;
+      for (int i = 2; i < entries.length; i++) {
+        at = errorOfMerging(i) < errorOfMerging(at) ? i : at;
+      }
+      long calls = countAt(at - 1) + countAt(at);
+      double shift = (double) (bucketAt(at) - bucketAt(at - 1)) * countAt(at) / calls;
+      entries[at] = entry(bucketAt(at - 1) + (int) Math.round(shift), calls);
+      System.arraycopy(entries, at, entries, at - 1, entries.length - at);
+      entries = Arrays.copyOf(entries, entries.length - 1);
+    }
+  }
+
+  private double errorOfMerging(int at) {
+    return (double) (bucketAt(at) - bucketAt(at - 1)) * Math.min(countAt(at - 1), countAt(at));
+  }
+
+  private int bucketAt(int at) {
+    return (int) (entries[at] >> COUNT_BITS);
+  }
+
+  private long countAt(int at) {
+    return entries[at] & MAX_COUNT;
+  }
+
+  private static long entry(int bucket, long count) {
+    return (long) bucket << COUNT_BITS | Math.min(count, MAX_COUNT);
   }
 
   /** Returns the mean of the true times, to which the floor does not apply. */
@@ -69,10 +103,10 @@ final class TimeCounts {
   /** Returns the time at a percentile in microseconds, rounded down; the floor if there is none. */
   long percentile(int percent) {
     long seen = 0;
-    for (long entry : entries) {
-      seen += entry & COUNT_MASK;
+    for (int i = 0; i < entries.length; i++) {
+      seen += countAt(i);
       if (100 * seen >= percent * total) {
-        return Math.max(FLOOR_MICROS, lowest((int) (entry >> COUNT_BITS)));
+        return Math.max(FLOOR_MICROS, lowest(bucketAt(i)));
       }
     }
     return FLOOR_MICROS;

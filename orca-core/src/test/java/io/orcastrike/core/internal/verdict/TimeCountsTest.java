@@ -1,10 +1,13 @@
 package io.orcastrike.core.internal.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.data.Percentage.withPercentage;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.Arrays;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +41,24 @@ class TimeCountsTest {
     bytesFor(50_000); // loads the classes
 
     assertThat(bytesFor(3_600_000_000L)).isLessThanOrEqualTo(bytesFor(50_000));
+  }
+
+  @Test
+  void keepsWidelySpreadTimesAccurateInFewBuckets() {
+    for (int seed = 0; seed < 50; seed++) {
+      long[] micros = new Random(seed).longs(2_000, 5_000_000, 30_000_000).toArray();
+      TimeCounts counts = new TimeCounts();
+      for (long each : micros) {
+        counts.add(each, 1);
+        counts.compact();
+      }
+
+      Arrays.sort(micros);
+      assertThat(counts.percentile(10)).isCloseTo(micros[199], withPercentage(8));
+      assertThat(counts.percentile(90)).isCloseTo(micros[1_799], withPercentage(8));
+      assertThat(IntStream.rangeClosed(1, 100).mapToLong(counts::percentile).distinct())
+          .hasSizeLessThanOrEqualTo(24);
+    }
   }
 
   private static long bytesFor(long micros) {
