@@ -44,6 +44,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +55,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Used by one thread, once.
  */
 public final class HttpCall {
+  /** The charset that a content type declares, unless it is that of JSON. */
+  private static final Pattern CHARSET = Pattern.compile("(?i)(?<=charset=)(?!\"?utf-8)[^;]*");
+
   private static final String JSON = "application/json";
 
   private final Session session;
@@ -277,7 +281,8 @@ public final class HttpCall {
   private HttpCall jsonBody(byte[] json) {
     optionals.refuseInJson(json);
     String type = session.headers().first("Content-Type");
-    return body(json, type != null && isJson(type) ? type : JSON);
+    return body(
+        json, type != null && isJson(type) ? CHARSET.matcher(type).replaceFirst("UTF-8") : JSON);
   }
 
   /**

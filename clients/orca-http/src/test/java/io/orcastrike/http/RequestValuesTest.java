@@ -282,6 +282,9 @@ class RequestValuesTest {
         author.header("content-type", type);
         assertThat(typeOf(author.request().json("{}"))).isEqualTo(type);
       }
+      author.header("content-type", "application/json; charset=ISO-8859-1; v=2");
+      assertThat(typeOf(author.request().json("{}")))
+          .isEqualTo("application/json; charset=UTF-8; v=2");
       for (String type : List.of("text/xml", "multipart/related; type=application/json")) {
         author.header("content-type", type);
         assertThat(typeOf(author.request().json("{}"))).isEqualTo("application/json");

@@ -376,6 +376,22 @@ class JacksonAnnotationsTest {
     assertThat(evaluate("json(new Box(1))", "", libraries)).isEqualTo("{\"value\":1}");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void convertsBesideAModuleThatCannotBeLoaded(int version) throws Exception {
+    Path broken = Files.createTempDirectory(folder, "module");
+    Path services = Files.createDirectories(broken.resolve("META-INF/services"));
+    Files.writeString(services.resolve("com.fasterxml.jackson.databind.Module"), "example.Gone");
+    Files.writeString(services.resolve("tools.jackson.databind.JacksonModule"), "example.Gone");
+
+    assertThat(
+            evaluate(
+                "json(new Item(7))",
+                "record Item(int id) {}",
+                plus(anyJackson(version), List.of(broken))))
+        .isEqualTo("{\"id\":7}");
+  }
+
   @Test
   void lendsNoJackson2ToATestWithJackson3() throws Exception {
     String lookUp = "Class.forName(\"com.fasterxml.jackson.databind.JsonNode\").getSimpleName()";

@@ -7,12 +7,14 @@ import io.orcastrike.api.Secret;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceConfigurationError;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -273,8 +275,27 @@ final class TestJackson implements Jackson {
         call(target, add, type(name).getConstructor().newInstance());
       }
     }
-    for (Object module : (List<?>) call(target, "findModules", loader)) {
-      call(target, add, module);
+    if (unlessUnloadable(target, "findModules", loader) instanceof List<?> modules) {
+      for (Object module : modules) {
+        unlessUnloadable(target, add, module);
+      }
+    }
+  }
+
+  /**
+   * Returns null if a module lacks a library of its own, as that for JAXB often does. The test's
+   * own mapper cannot use such a module either.
+   */
+  private static @Nullable Object unlessUnloadable(Object target, String method, Object argument)
+      throws ReflectiveOperationException {
+    try {
+      return call(target, method, argument);
+    } catch (InvocationTargetException e) {
+      if (e.getCause() instanceof LinkageError
+          || e.getCause() instanceof ServiceConfigurationError) {
+        return null;
+      }
+      throw e;
     }
   }
 
