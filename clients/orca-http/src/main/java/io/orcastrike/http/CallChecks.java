@@ -67,9 +67,14 @@ record CallChecks(
     return IntStream.range(300, 309)
             .filter(RedirectStep::isRedirect)
             .anyMatch(this::expectsRedirect)
-        || Stream.concat(requirements.stream(), checks.stream())
-            .filter(BuiltInCheck::isRedirectedTo)
-            .anyMatch(each -> each.passes(new Response(reply, codec)));
+        || expectsDestination(reply);
+  }
+
+  @Override
+  public boolean expectsDestination(Reply reply) {
+    return Stream.concat(requirements.stream(), checks.stream())
+        .filter(BuiltInCheck::isRedirectedTo)
+        .anyMatch(each -> each.passes(new Response(reply, codec)));
   }
 
   private static boolean hasStatus(List<HttpCheck> all, int status) {

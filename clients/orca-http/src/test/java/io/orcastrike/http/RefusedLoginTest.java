@@ -36,7 +36,7 @@ class RefusedLoginTest {
 
   RefusedLoginTest() throws IOException {
     target = new Target();
-    http = Http.to(target.url()).sharedConnections(1).open();
+    http = Http.to(target.url()).connectionsPerUser(1).open();
     target.on(LOGIN, exchange -> logIn(exchange, false));
     target.on("/session", exchange -> logIn(exchange, false));
     target.on("/check", exchange -> logIn(exchange, true));
@@ -84,6 +84,18 @@ class RefusedLoginTest {
         user -> {
           user.get("/account");
           user.request().json(Map.of("pwd", "wrong")).post(LOGIN);
+          user.get("/account");
+        };
+
+    assertThat(run(visit)).hasVerdict(Verdict.FAILED);
+  }
+
+  @Test
+  void failsIfTheTestOnlyExpectsTheLoginToRedirectSomewhere() throws Exception {
+    Visit visit =
+        user -> {
+          user.get(LOGIN);
+          user.request().form("password", "wrong").acceptStatus(302).post("/check");
           user.get("/account");
         };
 

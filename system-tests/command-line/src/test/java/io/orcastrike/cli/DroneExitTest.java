@@ -92,7 +92,7 @@ class DroneExitTest {
       swarm.killRedis();
 
       assertThat(drone.awaitEnd()).as(drone.err()).isEqualTo(5);
-      assertThat(drone.err()).contains("ran out of memory (and has been out of service since)");
+      assertThat(drone.err()).contains("ran out of memory (earlier, and is now out of service)");
     }
   }
 }

@@ -261,10 +261,10 @@ final class IterationSteps {
     ScenarioRecorder.Step step = openStep == null ? null : openStep.step();
     OpenStep group = openStep == null ? null : openStep.group();
     Reply reported = openStep == null ? Reply.NONE : openStep.reply(call);
-    Reply reply = recorder.recordRequest(step, call, reported);
-    if (openStep != null && step != null && call.outcome() == IterationOutcome.SUCCEEDED) {
+    LastLogin login = openStep == null ? LastLogin.NONE : openStep.report().login();
+    Reply reply = recorder.recordRequest(step, call, reported, login);
+    if (step != null && call.outcome() == IterationOutcome.SUCCEEDED) {
       Redirect to = reported.redirect();
-      LastLogin login = openStep.report().login();
       if (to == null || to.expected()) {
         step.streak().served(call.begin(), login, state.isFirstVisit());
       } else {

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -50,8 +51,12 @@ public final class RedirectAggregator {
     return sums;
   }
 
-  /** Returns the redirects of a run's measured requests, in their order. */
-  List<RedirectResult> results(Stats measured) {
+  /**
+   * Returns the redirects of a run's measured requests, in their order.
+   *
+   * @param isUnexpected chooses those that count as unexpected
+   */
+  List<RedirectResult> results(Stats measured, Predicate<Redirect> isUnexpected) {
     Map<String, Map<String, List<Redirects>>> byScenario =
         sums().stream().collect(groupingBy(Redirects::scenario, groupingBy(Redirects::request)));
     List<RedirectResult> results = new ArrayList<>();
@@ -63,17 +68,18 @@ public final class RedirectAggregator {
       for (Stats request : scenario.requests()) {
         List<Redirects> parts = byRequest.get(request.name());
         if (parts != null) {
-          results.add(result(scenario.name(), request, parts));
+          results.add(result(scenario.name(), request, parts, isUnexpected));
         }
       }
     }
     return results;
   }
 
-  private static RedirectResult result(String scenario, Stats request, List<Redirects> parts) {
+  private static RedirectResult result(
+      String scenario, Stats request, List<Redirects> parts, Predicate<Redirect> isUnexpected) {
     List<Destination> destinations =
         parts.stream().collect(groupingBy(each -> each.to().path())).values().stream()
-            .map(RedirectAggregator::destination)
+            .map(same -> destination(same, isUnexpected))
             .sorted(ORDER)
             .toList();
     long redirected = count(parts.stream());
@@ -82,11 +88,11 @@ public final class RedirectAggregator {
     return new RedirectResult(scenario, request.name(), succeeded, redirected, destinations);
   }
 
-  private static Destination destination(List<Redirects> parts) {
+  private static Destination destination(List<Redirects> parts, Predicate<Redirect> isUnexpected) {
     return new Destination(
         parts.getFirst().to().path(),
         count(parts.stream()),
-        count(parts.stream().filter(each -> !each.to().expected())));
+        count(parts.stream().filter(each -> isUnexpected.test(each.to()))));
   }
 
   private static long count(Stream<Redirects> parts) {

@@ -60,6 +60,6 @@ public final class RedirectLimit {
                 .computeIfAbsent(section, first -> quota(MAX_PATHS_OF_SECTION, sharers))
                 .admits(from, path, 1)
             && all.admits(from, List.of(request, path), 1);
-    return new Redirect(isKept ? path : Stats.OTHER, redirect.expected());
+    return redirect.withPath(isKept ? path : Stats.OTHER);
   }
 }

@@ -55,12 +55,23 @@ public final class JournalMigrations {
       overrides.put("isSmoke", false);
     }
     forEachDrone(entry, drone -> drone.path("streaks").forEach(JournalMigrations::addPage));
+    snapshots(entry).forEach(it -> it.path("redirects").forEach(JournalMigrations::addSuspicion));
+  }
+
+  private static void addSuspicion(JsonNode redirects) {
+    if (redirects.path("to") instanceof ObjectNode to) {
+      to.put("isSuspect", !to.path("expected").asBoolean() && !hasIds(to));
+    }
+  }
+
+  private static boolean hasIds(JsonNode withPath) {
+    return withPath.path("path").asText().contains("{id}");
   }
 
   private static void addPage(JsonNode node) {
     if (node instanceof ObjectNode streak) {
       streak.put("page", 0).put("isLockedOut", false);
-      if (streak.path("path").asText().contains("{id}")) {
+      if (hasIds(streak)) {
         streak.put("path", "(other)");
       }
     }

@@ -375,7 +375,7 @@ public final class MetricsRecorder {
   }
 
   void redirect(String scenario, String request, Redirect to) {
-    Redirect masked = new Redirect(path(to.path()), to.expected());
+    Redirect masked = to.withPath(path(to.path()));
     redirects.add(
         new MetricsSnapshot.Redirects(
             scenario, request, redirectPaths.admit(0, request, masked), 1));

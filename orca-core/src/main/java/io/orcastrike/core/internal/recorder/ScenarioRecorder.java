@@ -249,7 +249,7 @@ public final class ScenarioRecorder {
    * @param reported by its client
    * @return the reply as it was recorded
    */
-  public Reply recordRequest(@Nullable Step step, Call call, Reply reported) {
+  public Reply recordRequest(@Nullable Step step, Call call, Reply reported, LastLogin login) {
     Reply reply = recorder.reply(reported, call.failure);
     record(
         (step == null ? whole : step).cell(Kind.REQUEST, call.outcome, isWarmUp(call)),
@@ -261,7 +261,8 @@ public final class ScenarioRecorder {
         && step != null
         && call.outcome == IterationOutcome.SUCCEEDED
         && !isWarmUp(call)) {
-      recorder.redirect(scenario, step.name(), to);
+      boolean isSuspect = !to.expected() && step.streak().isSuspect(to.path(), login);
+      recorder.redirect(scenario, step.name(), new Redirect(to.path(), to.expected(), isSuspect));
     }
     return reply;
   }

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.recorder;
 
 import static java.util.stream.Collectors.toUnmodifiableSet;
 
+import io.orcastrike.api.internal.PathIds;
 import io.orcastrike.core.internal.metrics.NameLimit;
 import io.orcastrike.core.internal.metrics.RedirectStreak;
 import io.orcastrike.core.internal.text.TextClipper;
@@ -28,6 +29,9 @@ public final class StreakRecorder {
 
   /** Null unless there is a streak. The fields below are guarded by this. */
   private volatile @Nullable String path;
+
+  /** The only such path so far, or else {@link Stats#OTHER}. */
+  private @Nullable String pathWithIds;
 
   private boolean wasServed;
   private boolean wasRefused;
@@ -93,6 +97,21 @@ public final class StreakRecorder {
     if (iterationBegin >= from) {
       to = Math.max(to, end);
     }
+  }
+
+  /**
+   * Tells whether an unexpected redirect may be due to an expired session. It is not if the page
+   * has never been served after that login, or if the ids in the paths vary.
+   */
+  synchronized boolean isSuspect(String endedAt, LastLogin login) {
+    if (!login.step().isEmpty() && !login.wasRefused() && !servedAfter.contains(login.step())) {
+      return false;
+    }
+    if (endedAt.equals(pathWithIds) || PathIds.fold(endedAt).equals(endedAt)) {
+      return true;
+    }
+    pathWithIds = pathWithIds == null ? endedAt : Stats.OTHER;
+    return false;
   }
 
   synchronized Optional<RedirectStreak> streak(

@@ -43,7 +43,6 @@ final class DefaultThresholds {
   /** The share of the requests of one name that may fail. */
   static final double MAX_ERRORS_OF_NAME = 0.3;
 
-  private static final double MAX_FAILED_TIME = 0.2;
   private static final double MAX_STALLED_TIME = 0.1;
   private static final double MAX_DROPPED = 0.01;
   private static final double MAX_ARRIVALS_CUT_OFF = 0.05;
@@ -141,7 +140,7 @@ final class DefaultThresholds {
       }
     } else {
       if (!limits(failedTime::equals)) {
-        inEachTime(failedTime.atMost(MAX_FAILED_TIME)).forEach(this::addReplaceable);
+        inEachTime(failedTime.atMost(ErrorLimits.MAX_FAILED_TIME)).forEach(this::addReplaceable);
       }
       Metric.WithMaximum stalled = Metric.stalledTime(workload.name());
       if (!limits(stalled::equals) && limits(metric -> metric.kind() == Kind.LATENCY)) {

@@ -26,6 +26,9 @@ final class ErrorLimits {
    */
   static final double MAX_ERRORS = 0.05;
 
+  /** The share of their time that users may lose to failures by default. */
+  static final double MAX_FAILED_TIME = 0.2;
+
   /**
    * A request that failed more often than this needs a warning, unless a threshold allows as much.
    */

@@ -133,16 +133,15 @@ final class StalledTime implements ThresholdEvaluator {
 
   private void addWaits(Silence silence, SeriesCount series, Second second) {
     SeriesKey key = series.key();
+    Stats scenario = second.measured().scenario(key.scenario());
     if (series.maxMicros() < MIN_STALL_MICROS
         || warmSince.getOrDefault(name(key), Integer.MAX_VALUE) >= silence.from
-        || (key.outcome() != IterationOutcome.SUCCEEDED && mayFail(key.scenario(), silence))) {
+        || (key.outcome() != IterationOutcome.SUCCEEDED && mayFail(key, scenario, silence))) {
       return;
     }
-    Stats scenario = second.measured().scenario(key.scenario());
     Map<JudgedTime, Long> allowedMicros = new LinkedHashMap<>();
     for (Threshold limit : limits) {
-      if (Inspection.selector(limit.metric()).covers(key.scenario())
-          && Selection.names(limit.metric(), scenario).test(key.step())) {
+      if (covers(limit, key, scenario)) {
         allowedMicros.merge(JudgedTime.of(limit), Math.round(limit.bound() * 1e3), Math::min);
       }
     }
@@ -174,19 +173,24 @@ final class StalledTime implements ThresholdEvaluator {
     return UNUSUAL * times.percentile(5).orElse(0);
   }
 
-  /** Tells whether the plan allows a scenario's requests to time out, at least during a silence. */
-  private boolean mayFail(String scenario, Silence silence) {
+  private static boolean covers(Threshold limit, SeriesKey request, Stats scenario) {
+    return Inspection.selector(limit.metric()).covers(request.scenario())
+        && Selection.names(limit.metric(), scenario).test(request.step());
+  }
+
+  /** Tells whether the plan allows a request to time out, at least during a silence. */
+  private boolean mayFail(SeriesKey request, Stats scenario, Silence silence) {
     List<Threshold> onErrors =
         plan.thresholds().stream()
-            .filter(each -> each.metric().kind() == Kind.ERROR_RATE)
-            .filter(each -> Inspection.selector(each.metric()).covers(scenario))
+            .filter(it -> it.metric().kind() == Kind.ERROR_RATE && covers(it, request, scenario))
             .toList();
     Duration from = Duration.ofSeconds(silence.from);
-    return plan.thresholds().stream()
-            .anyMatch(it -> it.metric().equals(Metric.failedTime(workload)))
-        || onErrors.stream().anyMatch(each -> each.bound() > ErrorLimits.MAX_ERRORS)
+    return onErrors.stream().anyMatch(each -> each.bound() > ErrorLimits.MAX_ERRORS)
         || JudgedTime.of(onErrors.stream()).stream()
-            .noneMatch(time -> time.overlaps(from, Duration.ofSeconds(silence.until)));
+            .noneMatch(time -> time.overlaps(from, Duration.ofSeconds(silence.until)))
+        || plan.thresholds().stream()
+            .filter(each -> each.metric().equals(Metric.failedTime(workload)))
+            .anyMatch(each -> each.bound() > ErrorLimits.MAX_FAILED_TIME);
   }
 
   private static boolean wereQueued(SeriesKey request, Distribution times, Second second) {

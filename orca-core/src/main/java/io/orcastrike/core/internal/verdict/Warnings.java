@@ -8,7 +8,6 @@ import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
 import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.BuiltInCounters;
-import io.orcastrike.api.internal.PathIds;
 import io.orcastrike.core.internal.load.Grace;
 import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.Schedule;
@@ -288,8 +287,14 @@ record Warnings(Measurements run) {
    * to every page, so only the name with the most unexpected redirects is reported.
    */
   private Optional<Fault> someRedirected() {
-    return run.whole().redirects(run.measured()).stream()
-        .filter(each -> unexpected(each) < each.succeeded() && !each.request().equals(Stats.OTHER))
+    List<List<String>> alwaysRedirected =
+        run.whole().redirects(run.measured()).stream()
+            .filter(each -> unexpected(each) == each.succeeded())
+            .map(each -> List.of(each.scenario(), each.request()))
+            .toList();
+    return run.whole().suspectRedirects(run.measured()).stream()
+        .filter(each -> !alwaysRedirected.contains(List.of(each.scenario(), each.request())))
+        .filter(each -> !each.request().equals(Stats.OTHER))
         .filter(
             each ->
                 unexpected(each)
@@ -305,7 +310,7 @@ record Warnings(Measurements run) {
     Fault.Place place = run.place(result.scenario(), result.request());
     return result.destinations().stream()
         .filter(to -> to.unexpected() >= ONE_DESTINATION * unexpected(result))
-        .filter(to -> !to.path().equals(Stats.OTHER) && !to.path().contains(PathIds.PLACEHOLDER))
+        .filter(to -> !to.path().equals(Stats.OTHER))
         .map(to -> new Fault.RequestsRedirected(place, to.path(), to.count(), result.succeeded()));
   }
 

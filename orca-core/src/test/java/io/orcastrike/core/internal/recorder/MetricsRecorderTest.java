@@ -177,7 +177,8 @@ class MetricsRecorderTest {
           .recordRequest(
               null,
               new Call(null, at(0), at(1), millis(1)),
-              new Reply(i + "s3cret".repeat(100), -1, 2, false));
+              new Reply(i + "s3cret".repeat(100), -1, 2, false),
+              LastLogin.NONE);
     }
 
     SeriesStats cut = masking.cutAll(1, DroneHealthData.UNKNOWN).series().getFirst();
@@ -340,7 +341,10 @@ class MetricsRecorderTest {
 
   private static void redirect(ScenarioRecorder to, String name, String path, Call call) {
     to.recordRequest(
-        to.step(null, name, null), call, new Reply("200", 0, 0, false, new Redirect(path, false)));
+        to.step(null, name, null),
+        call,
+        new Reply("200", 0, 0, false, new Redirect(path, false)),
+        LastLogin.NONE);
   }
 
   @Test

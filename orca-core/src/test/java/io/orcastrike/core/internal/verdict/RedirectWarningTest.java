@@ -81,14 +81,6 @@ class RedirectWarningTest {
   }
 
   @Test
-  void ignoresRedirectsToAPathWithAnIdButReportsThem() {
-    RunReport report = run(cart(100, 0).redirected("cart", "/items/{id}", false, 50)).report();
-
-    assertThat(new ReportedFaults(report).warnings()).isEmpty();
-    assertThat(report.redirects()).map(RedirectResult::redirected).containsExactly(50L);
-  }
-
-  @Test
   void warnsOnlyIfNearlyAllEndAtOnePath() {
     assertThat(warnings(toLoginAndTea(44, 6))).isEmpty();
     assertThat(warnings(toLoginAndTea(45, 5)))
@@ -108,7 +100,8 @@ class RedirectWarningTest {
                 cart(100, 0)
                     .redirected("cart", "/login", false, 9)
                     .requests("search", 100, 0, 5)
-                    .redirected("search", "/items/{id}", false, 50)))
+                    .redirected("search", "/items/tea", false, 25)
+                    .redirected("search", "/items/cake", false, 25)))
         .containsExactly("9 of 100 successful calls of \"cart\" ended at /login");
   }
 

@@ -118,7 +118,7 @@ public final class DroneGuard implements AutoCloseable {
    */
   private void watchHeap() {
     SoftReference<byte[]> block = new SoftReference<>(new byte[BLOCK_BYTES]);
-    OutOfMemoryError damage = new OutOfMemoryError("and has been out of service since");
+    OutOfMemoryError damage = new OutOfMemoryError("earlier, and is now out of service");
     boolean wasFull = false;
     int looksOutOfService = 0;
     while (!closed) {

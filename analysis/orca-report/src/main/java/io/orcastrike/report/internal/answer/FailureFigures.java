@@ -13,6 +13,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.wording.Failures;
 import io.orcastrike.result.internal.wording.FaultWording;
+import io.orcastrike.result.internal.wording.RequestTotals;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -38,9 +39,14 @@ record FailureFigures(RunReport report) {
     FailureFigures failures = new FailureFigures(report);
     List<Row> rows = new ArrayList<>(first(failures.requests(), "other failed requests"));
     rows.addAll(first(failures.checks(), "other failed checks"));
-    if (report.warmUp().failed() > 0) {
-      rows.add(
-          new Row("requests in the warm-up", report.warmUp().failed(), report.warmUp().count()));
+    RequestTotals warmUp = RequestTotals.of(report.warmUp());
+    if (warmUp.failed() > 0) {
+      rows.add(new Row("requests in the warm-up", warmUp.failed(), warmUp.count()));
+    }
+    long between = report.warmUp().failed() - warmUp.failed();
+    if (between > 0) {
+      long iterations = report.warmUp().iterations().count();
+      rows.add(new Row("between requests, in the warm-up", between, Math.max(between, iterations)));
     }
     Table<Row> table =
         Table.of(rows)

@@ -48,7 +48,7 @@ record LoginWatch(Call call, Session session) {
     String end = reply.hop().address().plainPath();
     boolean isBack =
         end.equals(page.plainPath()) || end.equals(call.request().hop().address().plainPath());
-    return isBack && !call.checks().expectsRedirect(reply) && reply.asksForPassword()
+    return isBack && !call.checks().expectsDestination(reply) && reply.asksForPassword()
         ? List.of(end, page.plainPath())
         : List.of();
   }

@@ -271,7 +271,26 @@ class ExpiredSessionsTest extends Cases {
   void passesAStartPageThatSendsUsersOnAfterALateLogin(int drones) throws Exception {
     load(USERS, it -> getAfter(now() < 10 ? "" : "log in", false, it, now() < 10 ? DIRECT : "/in"));
 
-    assertHealthy(drones);
+    assertPasses(drones);
+  }
+
+  @Case
+  void warnsIfSomeCallsEndAtALoginPageWhosePathHasIds(int drones) throws Exception {
+    load(open(5, 30), it -> get(it, "account", it.number() % 2 == 0 ? DIRECT : "/0b1f6c52/login"));
+
+    assertThat(assertVerdict(drones, Verdict.PASSED).warnings())
+        .singleElement()
+        .asString()
+        .contains("75 of 150 successful calls of \"account\" ended at /{id}/login");
+  }
+
+  @Case
+  void doesNotWarnIfSomeCallsEndAtVariousIds(int drones) throws Exception {
+    load(
+        open(5, 30),
+        it -> get(it, "find", it.number() % 2 == 0 ? DIRECT : "/item/1" + it.number() % 7));
+
+    assertThat(assertPasses(drones).redirects()).hasSize(1);
   }
 
   @Case

@@ -320,14 +320,29 @@ class StallsTest extends Cases {
         .doesNotContain(Kind.STALLED_TIME);
   }
 
-  /** Otherwise a service would do better by not answering at all. */
-  @Case
-  void countsAStallThatEndsInTimeouts(int drones) throws Exception {
-    plan.load("shoppers", users(5).hold(ofSeconds(90)))
-        .scenario("buy", it -> call(it, "pay", now() % 30 > 25 ? 5_000 : 20, now() % 30 > 25))
-        .threshold(HALF_A_SECOND);
+  static Stream<Threshold> limitsThatDoNotAllowTheTimeouts() {
+    return Stream.of(
+        FEW_ERRORS,
+        Metric.failedTime("shoppers").atMost(0.19),
+        Metric.errorRate().step("home").atMost(0.5));
+  }
 
-    assertFails(drones, Kind.STALLED_TIME);
+  /** Otherwise a service would do better by not answering at all. */
+  @ParameterizedTest
+  @MethodSource("limitsThatDoNotAllowTheTimeouts")
+  void countsAStallThatEndsInTimeouts(Threshold limit) throws Exception {
+    plan.load("shoppers", users(3).hold(ofSeconds(40)))
+        .scenario(
+            "buy",
+            it -> {
+              call(it, "home", 50);
+              boolean isDown = now() > 20 && now() < 22;
+              call(it, "pay", isDown ? 6_000 : 50, isDown);
+            })
+        .threshold(HALF_A_SECOND)
+        .threshold(limit);
+
+    assertFails(1, Kind.STALLED_TIME);
   }
 
   /** A service that stands still from 00:05 on, for some seconds in every so many. */

@@ -314,7 +314,7 @@ final class Replay {
           scenario.step(
               group.isEmpty() ? null : scenario.step(null, group, null), call.name(), null);
       Redirect to = call.harm() == History.Harm.REDIRECTED ? new Redirect("/login", false) : null;
-      scenario.recordRequest(step, recorded(call), new Reply("", 0, 0, false, to));
+      scenario.recordRequest(step, recorded(call), new Reply("", 0, 0, false, to), LastLogin.NONE);
       if (call.succeeded() && to == null) {
         step.streak().served(nanos(call.begin()), LastLogin.NONE, call.isFirstVisit());
       } else if (call.succeeded()) {
