@@ -35,12 +35,15 @@ final class History {
   private final List<RunReport> runs;
   private final Set<String> accepted;
   private final int firstAtLoad;
+  private final boolean mayDrift;
 
   /**
    * @param runs the oldest first
    * @param accepted the ids of the accepted runs
+   * @param mayDrift whether they are of successive builds, and not repeats of one
    */
-  History(List<RunReport> runs, Set<String> accepted) {
+  History(List<RunReport> runs, Set<String> accepted, boolean mayDrift) {
+    this.mayDrift = mayDrift;
     this.runs = runs;
     this.accepted = accepted;
     int first = runs.size() - 1;
@@ -91,7 +94,9 @@ final class History {
     int first = Math.max(firstAtLoad, runs.size() - sinceAccepted().size());
     int[] known =
         IntStream.range(first, values.length).filter(run -> Double.isFinite(values[run])).toArray();
-    return known.length < RUNS_PER_LEVEL ? IntStream.of(known).findFirst() : OptionalInt.empty();
+    return mayDrift && known.length < RUNS_PER_LEVEL
+        ? IntStream.of(known).findFirst()
+        : OptionalInt.empty();
   }
 
   /** Returns the runs in a row that have the lowest median, sorted by value. */

@@ -61,7 +61,8 @@ public final class RunComparer {
       List<RunReport> before, List<RunReport> after, CompareSettings settings) {
     List<RunReport> inOrder =
         before.stream().sorted(Comparator.comparing(run -> run.info().startedAt())).toList();
-    return compare(median(inOrder), inOrder, after, Set.of(), Set.of(), settings);
+    return compare(
+        median(inOrder), inOrder, after, Set.of(), Set.of(), /* mayDrift= */ false, settings);
   }
 
   /**
@@ -72,8 +73,9 @@ public final class RunComparer {
    * do runs before an accepted run that is worse than the level.
    *
    * <p>A time may exceed its level by four times its average change from run to run, but by at
-   * least {@link CompareSettings#minChange()} and at most 100%. Everything else, such as the load
-   * and the steps, is compared with the latest run of the history.
+   * least {@link CompareSettings#minChange()} and at most 100%. Until there are nine runs since the
+   * last accepted one, it may take at most twice as long as in the oldest of them. Everything else,
+   * such as the load and the steps, is compared with the latest run of the history.
    *
    * @param history the oldest first
    * @param accepted the ids of those runs that were accepted
@@ -98,7 +100,13 @@ public final class RunComparer {
       throw new IllegalArgumentException("history must not be empty");
     }
     return compare(
-        history.getLast(), history, List.of(after), accepted, ignoredParameters, settings);
+        history.getLast(),
+        history,
+        List.of(after),
+        accepted,
+        ignoredParameters,
+        /* mayDrift= */ true,
+        settings);
   }
 
   /**
@@ -148,8 +156,9 @@ public final class RunComparer {
       List<RunReport> later,
       Set<String> accepted,
       Set<String> ignoredParameters,
+      boolean mayDrift,
       CompareSettings settings) {
-    History history = new History(earlier, accepted);
+    History history = new History(earlier, accepted, mayDrift);
     RunReport after = median(later);
     List<RunReport> all = Stream.concat(earlier.stream(), later.stream()).toList();
     ComparisonDataBuilder comparison =
