@@ -256,7 +256,7 @@ final class CsvRows {
       }
     }
 
-    /** Tells whether a field is a name, apart from any spaces around it. */
+    /** Tells whether a field is a name, apart from its case and any spaces around it. */
     private static boolean is(String name, char[] chars, int offset, int length) {
       int from = offset;
       int to = offset + length;
@@ -268,7 +268,7 @@ final class CsvRows {
       }
       boolean isEqual = to - from == name.length();
       for (int i = 0; isEqual && i < name.length(); i++) {
-        isEqual = chars[from + i] == name.charAt(i);
+        isEqual = Character.toLowerCase(chars[from + i]) == Character.toLowerCase(name.charAt(i));
       }
       return isEqual;
     }

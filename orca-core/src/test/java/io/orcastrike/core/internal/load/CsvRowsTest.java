@@ -204,7 +204,7 @@ class CsvRowsTest {
   @Test
   void rejectsARowThatRepeatsTheHeader() {
     for (String header : List.of("user,password", "user, password", "\"user\",\"password\"")) {
-      for (String repeated : List.of(header, "user,password")) {
+      for (String repeated : List.of(header, "user,password", "User, Password")) {
         assertThatIllegalArgumentException()
             .isThrownBy(() -> read(header + "\nann,a1\nbob,b2\n" + repeated + "\ncy,c3"))
             .withMessageStartingWith("users.csv, line 4: the header is repeated");
