@@ -1,6 +1,7 @@
 package io.orcastrike.benchmarks;
 
 import io.orcastrike.core.internal.metrics.Reply;
+import io.orcastrike.core.internal.recorder.LastLogin;
 import io.orcastrike.core.internal.recorder.MeasuredPeriod;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
@@ -47,7 +48,8 @@ public final class StepOnAllCores {
       recorder.recordRequest(
           recorder.step(null, "step", null),
           new ScenarioRecorder.Call(null, begin, end, end - begin),
-          Reply.NONE);
+          Reply.NONE,
+          LastLogin.NONE);
     }
   }
 

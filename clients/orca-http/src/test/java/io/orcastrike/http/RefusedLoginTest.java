@@ -91,6 +91,44 @@ class RefusedLoginTest {
   }
 
   @Test
+  void failsAlthoughAPublicPageIsServed() throws Exception {
+    Visit visit =
+        user -> {
+          send(user, "wrong");
+          user.get("/welcome");
+          user.get("/account");
+        };
+
+    assertThat(run(visit)).hasVerdict(Verdict.FAILED);
+  }
+
+  @Test
+  void passesASiteWhoseEveryPageHasAHiddenLoginForm() throws Exception {
+    target.on(LOGIN, exchange -> page(exchange, "<dialog><input type=password></dialog>"));
+    target.on("/welcome", exchange -> page(exchange, "<dialog><input type=password></dialog>"));
+    Visit visit =
+        user -> {
+          send(user, "right");
+          user.get("/welcome");
+          user.get("/logout");
+        };
+
+    assertThat(run(visit)).passed();
+  }
+
+  @Test
+  void passesALoginWhoseSecondFactorIsAskedForOnTheSamePage() throws Exception {
+    Visit visit =
+        user -> {
+          send(user, "first factor");
+          user.step("second factor").form("answer", "right").post(LOGIN);
+          user.get("/logout");
+        };
+
+    assertThat(run(visit)).passed();
+  }
+
+  @Test
   void failsIfTheTestOnlyExpectsTheLoginToRedirectSomewhere() throws Exception {
     Visit visit =
         user -> {

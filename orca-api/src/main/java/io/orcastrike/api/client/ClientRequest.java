@@ -126,8 +126,8 @@ public interface ClientRequest {
    * page was served after the same login.
    *
    * @param login the name of the request that sent the user's last password
-   * @param wasRefused whether that request, and every page since, has ended at the login's form.
-   *     The run fails if a request is only ever redirected in this state
+   * @param wasRefused whether that login was refused, and this request has ended at its form. The
+   *     run fails if a request is only ever redirected in this state
    */
   default void afterLogin(String login, boolean wasRefused) {}
 

@@ -140,8 +140,10 @@ final class StalledTime implements ThresholdEvaluator {
       return;
     }
     Map<JudgedTime, Long> allowedMicros = new LinkedHashMap<>();
-    for (Threshold limit : limits) {
-      if (covers(limit, key, scenario)) {
+    List<Threshold> covering = limits.stream().filter(it -> covers(it, key, scenario)).toList();
+    boolean hasOwn = covering.stream().anyMatch(limit -> names(limit, key));
+    for (Threshold limit : covering) {
+      if (!hasOwn || names(limit, key)) {
         allowedMicros.merge(JudgedTime.of(limit), Math.round(limit.bound() * 1e3), Math::min);
       }
     }
@@ -171,6 +173,11 @@ final class StalledTime implements ThresholdEvaluator {
                     && key.scenario().equals(request.scenario())
                     && key.step().equals(request.step()));
     return UNUSUAL * times.percentile(5).orElse(0);
+  }
+
+  /** A request's own limit says how long it may take, whatever the limits on all requests are. */
+  private static boolean names(Threshold limit, SeriesKey request) {
+    return Inspection.selector(limit.metric()).step().equals(Optional.of(request.step()));
   }
 
   private static boolean covers(Threshold limit, SeriesKey request, Stats scenario) {

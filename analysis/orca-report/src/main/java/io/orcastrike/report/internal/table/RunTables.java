@@ -14,6 +14,7 @@ import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.wording.RequestTotals;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -136,11 +137,12 @@ public final class RunTables {
   /** Returns the drones; if there are too many, the most notable ones. */
   public static Table<DroneResult> drones(RunReport report, int max) {
     List<DroneResult> drones = report.drones();
+    boolean hasOthers = RequestTotals.of(report.measured()).failed() < report.measured().failed();
     return Table.first(max, drones.size() > max ? notableFirst(report) : drones, "more")
         .name("drone", DroneResult::name)
         .word("data", DroneResult::state)
         .detail()
-        .count("requests", DroneResult::requests)
+        .count(hasOthers ? "requests and other failures" : "requests", DroneResult::requests)
         .errorRate("errors", drone -> (double) drone.failedRequests() / drone.requests())
         .latencies(List.of(95.0), " ms", DroneResult::requestTimesMicros)
         .count("iterations", drone -> drone.iterationTotals().started())

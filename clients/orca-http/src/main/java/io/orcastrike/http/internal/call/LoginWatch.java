@@ -30,12 +30,21 @@ record LoginWatch(Call call, Session session) {
                   reply, Objects.requireNonNullElse(user.page(), call.request().hop().address()))));
     } else if (last != null) {
       boolean isAtForm = last.wasRefused() && last.form().contains(end.plainPath());
-      if (last.wasRefused() && !isAtForm && reply.isHtml()) {
+      if (last.wasRefused() && !isAtForm && castsDoubt(reply)) {
         user.sentPassword(new SentPassword(last.step(), List.of()));
       }
       request.afterLogin(last.step(), isAtForm);
     }
     user.page(end);
+  }
+
+  /**
+   * Tells whether a call elsewhere shows that the login may have worked after all: the user has
+   * sent more, such as a second factor, or the site has a password field on other pages too. A page
+   * that is merely served may be public.
+   */
+  private boolean castsDoubt(Reply reply) throws IOException {
+    return !call.request().hop().isSafe() || reply.asksForPassword();
   }
 
   /**

@@ -32,7 +32,7 @@ public final class UserState implements AutoCloseable {
   /**
    * A call that sent a password.
    *
-   * @param form the paths of its form, as long as the user has seen no other page; otherwise none
+   * @param form the paths of its form, if it was refused; otherwise none
    */
   public record SentPassword(String step, List<String> form) {
     public boolean wasRefused() {

@@ -264,6 +264,15 @@ class StallsTest extends Cases {
   }
 
   @Case
+  void letsARequestTakeAsLongAsItsOwnLimitAllows(int drones) throws Exception {
+    freezing(users(5).hold(ofSeconds(30)), 4, 15)
+        .threshold(p95().below(ofMillis(500)))
+        .threshold(p95().step("pay").below(ofSeconds(5)));
+
+    assertPasses(drones);
+  }
+
+  @Case
   void countsNoStallInTheWarmUp(int drones) throws Exception {
     freezing(users(5).hold(ofSeconds(20)).warmUp(ofSeconds(15)), 9, 999).threshold(HALF_A_SECOND);
 

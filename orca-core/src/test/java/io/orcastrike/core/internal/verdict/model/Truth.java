@@ -463,8 +463,11 @@ final class Truth {
         return 0;
       }
       double edge = blur / 4;
+      Predicate<Limit> isOwn =
+          it -> it.figure().isTime() && it.covers(call) && it.step().equals(call.name());
       return limits.stream()
           .filter(it -> it.figure().isTime() && it.covers(call) && exceeds(it, wait))
+          .filter(it -> !hasLimit(isOwn) || isOwn.test(it))
           .mapToDouble(it -> it.period().overlap(call.trip().load(), to - wait + edge, to - edge))
           .max()
           .orElse(0);
