@@ -8,6 +8,7 @@ import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.internal.ResultRecords;
 import io.orcastrike.shaded.jackson.annotation.JsonAutoDetect.Visibility;
+import io.orcastrike.shaded.jackson.annotation.JsonIgnoreProperties;
 import io.orcastrike.shaded.jackson.annotation.JsonSetter;
 import io.orcastrike.shaded.jackson.annotation.JsonSubTypes;
 import io.orcastrike.shaded.jackson.annotation.JsonTypeInfo;
@@ -128,6 +129,9 @@ public final class Codec {
         .addModule(values)
         .addMixIn(Message.class, TypedMessage.class)
         .addMixIn(JournalEntry.class, TypedEntry.class)
+        // Otherwise its unknown fields are buffered, and the header of a bad message is read twice.
+        .withConfigOverride(
+            Header.class, it -> it.setIgnorals(JsonIgnoreProperties.Value.forIgnoreUnknown(true)))
         .defaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
         .visibility(PropertyAccessor.IS_GETTER, Visibility.NONE)
         .visibility(PropertyAccessor.GETTER, Visibility.NONE)
