@@ -169,6 +169,11 @@ final class Oracle {
     return count(row -> true);
   }
 
+  /** Leaves out what failed or only waited between requests. */
+  Range requests() {
+    return count(row -> !row.has("label", UNTIMED));
+  }
+
   Range count(Predicate<Row> which) {
     return ended(counted().filter(which).toList(), from, until);
   }

@@ -171,7 +171,7 @@ class OracleTest {
 
   private void addThresholds() {
     Duration ample = ofHours(1);
-    thresholds.put(Metric.count().above(0), log -> Optional.of(log.count()));
+    thresholds.put(Metric.count().above(0), log -> Optional.of(log.requests()));
     thresholds.put(Metric.errorRate().atMost(1), Oracle::errorRate);
     thresholds.put(Metric.throughput().above(perSecond(1)), log -> Optional.of(log.throughput()));
     thresholds.put(Metric.p95().below(ample), log -> log.percentile(95));
@@ -193,7 +193,8 @@ class OracleTest {
             DrawnPlan.REQUESTS.stream()
                 .flatMap(name -> log.where("label", name).percentile(90).stream())
                 .max(Comparator.comparingDouble(Range::high)));
-    thresholds.put(inPeriod(Metric.count().above(0)), log -> Optional.of(log.period(1, 3).count()));
+    thresholds.put(
+        inPeriod(Metric.count().above(0)), log -> Optional.of(log.period(1, 3).requests()));
     thresholds.put(inPeriod(Metric.errorRate().atMost(1)), log -> log.period(1, 3).errorRate());
     thresholds.put(inPeriod(Metric.p95().below(ample)), log -> log.period(1, 3).percentile(95));
     thresholds.put(
@@ -290,7 +291,8 @@ class OracleTest {
 
   private static void checkLine(String output, PrintedTable.Line line, Oracle log) {
     Map<String, Optional<Range>> figures = new HashMap<>();
-    figures.put("count", Optional.of(log.count()));
+    boolean isTotal = line.name().isEmpty() || line.name().equals("all requests");
+    figures.put("count", Optional.of(isTotal ? log.requests() : log.count()));
     figures.put("ok/s", Optional.of(log.throughput()));
 
     figures.put("mean", log.mean());
