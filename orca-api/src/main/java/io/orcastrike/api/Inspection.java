@@ -108,6 +108,18 @@ public final class Inspection {
   }
 
   /**
+   * Tells whether a service has not recovered from a disruption while it breaks a threshold. That
+   * holds for whatever windows can judge, except a minimum on a total, which a window can miss just
+   * because little load was planned for it.
+   */
+  public static boolean definesRecovery(Threshold threshold) {
+    Threshold.Kind kind = threshold.metric().kind();
+    return kind.has(Threshold.Trait.WINDOWS)
+        && !(isTotal(kind) && threshold.comparison().isMinimum())
+        && threshold.during().isEmpty();
+  }
+
+  /**
    * How a ledger is verified; see {@link Plan.Builder#verify}.
    *
    * @param deadline how long a write may take to appear once reading has begun

@@ -276,7 +276,8 @@ public sealed interface Metric permits AbstractMetric {
   /**
    * Returns the time from the planned start of a {@linkplain Plan.Builder#disrupt disruption} until
    * the service has recovered, in whole seconds. The service has recovered once it again meets the
-   * plan's thresholds on times and errors, and the defaults on errors, in every window of 5 s.
+   * plan's thresholds in every window of 5 s, and the defaults on errors and checks. That leaves
+   * out the thresholds that only judge the whole run, and minimums on throughputs and counts.
    */
   @Experimental
   static Recovery recovery(String disruption) {

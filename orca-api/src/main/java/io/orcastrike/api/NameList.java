@@ -18,8 +18,12 @@ final class NameList {
 
   static String format(List<String> names) {
     return names.stream()
-        .map(name -> PLAIN.matcher(name).matches() ? name : '"' + name.replace("\"", "\"\"") + '"')
+        .map(name -> PLAIN.matcher(name).matches() ? name : quote(name))
         .collect(joining(", "));
+  }
+
+  static String quote(String name) {
+    return '"' + name.replace("\"", "\"\"") + '"';
   }
 
   /** Returns the names, or empty if the text is malformed. */

@@ -280,14 +280,15 @@ public final class Plan {
      * .threshold(recovery("restart the database").below(ofSeconds(20)))
      * }</pre>
      *
-     * <p>The time from the start to that limit is the <em>excused period</em>. Other thresholds,
-     * except those on writes and leaks, ignore what ends in it. Excused periods must not overlap,
-     * and the load must go on for at least 10 s after each.
+     * <p>The time from the start to that limit is the <em>excused period</em>. Other thresholds
+     * ignore what ends in it, except those on writes and leaks, and those that apply {@linkplain
+     * Threshold#during during} it. Excused periods must not overlap, and the load must go on for at
+     * least 10 s after each.
      *
      * <p>The code runs once, on a thread of the leader. It can use what {@link LoadTest#setUp}
-     * opened, but not what {@link LoadTest#prepare} opens on drones. If it throws, or still runs at
-     * the limit, the run is not completed. It does not begin after the run was stopped. If it still
-     * runs when the load has ended, it is interrupted after 30 s.
+     * opened, but not what {@link LoadTest#prepare} opens on drones. It does not begin after the
+     * run was stopped. If it still runs at the limit, the run cannot pass. If it throws, the run is
+     * not completed; nor is it if the code still runs 30 s after the load, when it is interrupted.
      *
      * @param start whole seconds since the start of the run, not within the warm-up
      */

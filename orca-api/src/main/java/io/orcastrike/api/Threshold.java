@@ -31,8 +31,13 @@ public final class Threshold {
 
   /** At which times a threshold applies. */
   private record When(
-      Duration from, Optional<Duration> until, Optional<Duration> over, boolean aborts) {
-    static final When ALWAYS = new When(Duration.ZERO, Optional.empty(), Optional.empty(), false);
+      Duration from,
+      Optional<Duration> until,
+      Optional<String> during,
+      Optional<Duration> over,
+      boolean aborts) {
+    static final When ALWAYS =
+        new When(Duration.ZERO, Optional.empty(), Optional.empty(), Optional.empty(), false);
   }
 
   Threshold(Metric metric, Comparison comparison, double bound) {
@@ -121,7 +126,10 @@ public final class Threshold {
     MINIMUM,
     /** It takes an upper limit. */
     MAXIMUM,
-    /** A period, {@code over} and {@code abort} are available. */
+    /**
+     * A period, {@code over} and {@code abort} are available. Its thresholds therefore also define
+     * the recovery from a disruption, except for a minimum on a {@link #TOTAL}.
+     */
     WINDOWS,
     /** A failure suggests that the target was too slow. */
     SPEED,
@@ -215,7 +223,7 @@ public final class Threshold {
    */
   @CheckReturnValue
   public Threshold from(Duration time) {
-    return with(new When(time, until(), over(), aborts()));
+    return with(new When(time, until(), during(), over(), aborts()));
   }
 
   /** Returns when its period begins, counted from the start of the run. */
@@ -229,12 +237,38 @@ public final class Threshold {
    */
   @CheckReturnValue
   public Threshold until(Duration time) {
-    return with(new When(from(), Optional.of(time), over(), aborts()));
+    return with(new When(from(), Optional.of(time), during(), over(), aborts()));
   }
 
   /** Returns when its period ends; empty if it lasts until the end of the run. */
   public Optional<Duration> until() {
     return when.until;
+  }
+
+  /**
+   * Applies this threshold only to measurements that ended in the excused period of a {@linkplain
+   * Plan.Builder#disrupt disruption}, which the other thresholds leave out.
+   *
+   * <pre>{@code
+   * errorRate().atMost(0).during("deploy")  // no request may fail
+   * }</pre>
+   *
+   * <p>It replaces no default, and does not define the {@linkplain Metric#recovery recovery}. A run
+   * that skips the disruption skips this threshold too. It cannot be combined with {@link #from} or
+   * {@link #until}.
+   *
+   * @param disruption the name of one of the plan's disruptions
+   */
+  @Experimental
+  @CheckReturnValue
+  public Threshold during(String disruption) {
+    return with(new When(from(), until(), Optional.of(disruption), over(), aborts()));
+  }
+
+  /** Returns the disruption whose excused period it judges, if any. */
+  @Experimental
+  public Optional<String> during() {
+    return when.during;
   }
 
   /**
@@ -246,7 +280,7 @@ public final class Threshold {
    */
   @CheckReturnValue
   public Threshold over(Duration window) {
-    return with(new When(from(), until(), Optional.of(window), aborts()));
+    return with(new When(from(), until(), during(), Optional.of(window), aborts()));
   }
 
   /** Returns the length of the sliding window, if it has one. */
@@ -261,7 +295,7 @@ public final class Threshold {
    */
   @CheckReturnValue
   public Threshold abort() {
-    return with(new When(from(), until(), over(), true));
+    return with(new When(from(), until(), during(), over(), true));
   }
 
   /** Tells whether the run ends as soon as it is breached. */
@@ -327,6 +361,7 @@ public final class Threshold {
     return boundText()
         + (from().isZero() ? "" : " from " + Formats.duration(from()))
         + until().map(time -> " until " + Formats.duration(time)).orElse("")
+        + during().map(name -> " during " + NameList.quote(name)).orElse("")
         + over().map(window -> " over " + Formats.duration(window)).orElse("")
         + (aborts() ? " or abort" : "");
   }

@@ -26,8 +26,9 @@ final class ThresholdParser {
           "\\s*([A-Za-z]+[0-9.]*)\\s*(?:\\((.*)\\))?(\\s+including failures)?\\s*", Pattern.DOTALL);
   private static final Pattern BOUND =
       Pattern.compile(
-          "\\s*(-?\\d{1,400}(?:\\.\\d{1,400})?)\\s*([^\\s\\d]*)"
+          "\\s*(-?\\d{1,400}(?:\\.\\d{1,400})?)\\s*([^\\s\\d\"]*)"
               + ("(?:\\s+from (TIME))?(?:\\s+until (TIME))?"
+                      + "(?:\\s+during (\"(?:[^\"]|\"\")*+\"|[^\",]+?))?"
                       + "(?:\\s+over (TIME))?(\\s+or abort)?\\s*")
                   .replace("TIME", TIME));
   private static final Pattern PERCENTILE = Pattern.compile("p(\\d{1,3}(?:\\.\\d{1,9})?)");
@@ -89,8 +90,15 @@ final class ThresholdParser {
     Threshold threshold = compare(metric());
     threshold = with(threshold, 3, Threshold::from);
     threshold = with(threshold, 4, Threshold::until);
-    threshold = with(threshold, 5, Threshold::over);
-    return bound.group(6) == null ? threshold : threshold.abort();
+    threshold = bound.group(5) == null ? threshold : threshold.during(disruption());
+    threshold = with(threshold, 6, Threshold::over);
+    return bound.group(7) == null ? threshold : threshold.abort();
+  }
+
+  private String disruption() {
+    return NameList.parse(bound.group(5))
+        .orElseThrow(() -> wrong("expected the name of a disruption after \"during\""))
+        .getFirst();
   }
 
   private Threshold with(

@@ -23,6 +23,20 @@ record ThresholdRules(Threshold threshold, Plan plan, Mistakes mistakes) {
     mistakes.rule(Double.isFinite(bound), "limit must be finite, was " + bound);
     threshold.over().ifPresent(window -> mistakes.checkSeconds("window", window, 1));
     checkPeriod();
+    threshold.during().ifPresent(this::checkDuring);
+  }
+
+  private void checkDuring(String disruption) {
+    checkDisruption(disruption);
+    mistakes.rule(
+        threshold.from().isZero() && threshold.until().isEmpty(),
+        "during cannot be combined with from or until");
+  }
+
+  private void checkDisruption(String name) {
+    List<String> known = plan.disruptions().stream().map(PlannedDisruption::name).toList();
+    mistakes.rule(
+        known.contains(name), "unknown disruption \"%s\"; the plan has %s".formatted(name, known));
   }
 
   /** A period may end after the load, since requests do. */
@@ -80,12 +94,7 @@ record ThresholdRules(Threshold threshold, Plan plan, Mistakes mistakes) {
           mistakes.rule(
               plan.ledgers().contains(name),
               "unknown ledger \"%s\"; the plan verifies %s".formatted(name, plan.ledgers()));
-      case RECOVERY -> {
-        List<String> known = plan.disruptions().stream().map(PlannedDisruption::name).toList();
-        mistakes.rule(
-            known.contains(name),
-            "unknown disruption \"%s\"; the plan has %s".formatted(name, known));
-      }
+      case RECOVERY -> checkDisruption(name);
       case DROPPED -> checkWorkload(name);
       case FAILED_TIME -> checkUsers(name, "failedTime", "errorRate");
       case STALLED_TIME -> checkUsers(name, "stalledTime", "a percentile");
@@ -116,7 +125,7 @@ record ThresholdRules(Threshold threshold, Plan plan, Mistakes mistakes) {
   private void checkWholeRun() {
     mistakes.rule(
         threshold.isOfWholeRun(),
-        "%s applies to the whole run; remove from, until, over and abort"
+        "%s applies to the whole run; remove from, until, during, over and abort"
             .formatted(threshold.metric()));
   }
 

@@ -7,6 +7,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DisruptionTest {
@@ -43,6 +44,40 @@ class DisruptionTest {
   }
 
   @Test
+  void refusesDuringAnUnknownDisruptionBesideAPeriodOrOnTheWholeRun() {
+    assertRefused(
+        disrupt("restart", 10, 5)
+            .threshold(Metric.errorRate().atMost(0).during("restrat"))
+            .threshold(Metric.errorRate().atMost(0).during("restart").from(ofSeconds(11)))
+            .threshold(Metric.slowdown().atMost(2).during("restart")),
+        "unknown disruption \"restrat\"; the plan has [restart]",
+        "during cannot be combined with from or until",
+        "slowdown applies to the whole run");
+  }
+
+  @Test
+  void readsDuringWithOrWithoutQuotes() {
+    Threshold threshold = Metric.errorRate().atMost(0).during("the deploy").over(ofSeconds(5));
+
+    assertThat(threshold).hasToString("errorRate <= 0% during \"the deploy\" over 5 s");
+    assertThat(Threshold.parse("errorRate<=0% during the deploy over 5s")).isEqualTo(threshold);
+    for (String name : List.of("a, b", "a < 5", "x < 5% during \"y\"", "\"", "a over 5 s", " a ")) {
+      Threshold odd = Metric.p95().step(name).below(ofSeconds(1)).during("b" + name).abort();
+      assertThat(Threshold.parse(odd.toString()).during()).isEqualTo(odd.during());
+    }
+  }
+
+  @Test
+  void allThatWindowsJudgeDefinesTheRecoveryExceptAMinimumOnATotal() {
+    assertThat(List.of("p95 < 1 s", "checkRate(a) > 9%", "share(a) > 9%", "counter(a) <= 0"))
+        .map(Threshold::parse)
+        .allMatch(Inspection::definesRecovery);
+    assertThat(List.of("throughput > 1/s", "count > 1", "slowdown < 2", "p95 < 1 s during a"))
+        .map(Threshold::parse)
+        .noneMatch(Inspection::definesRecovery);
+  }
+
+  @Test
   void refusesTwoLimits() {
     assertRefused(
         disrupt("restart", 10, 5).threshold(recovery("restart").below(ofSeconds(9))),
@@ -74,6 +109,6 @@ class DisruptionTest {
             .threshold(recovery("restart").below(ofMillis(2_500)).abort()),
         "start must be a whole number of seconds",
         "limit must be a whole number of seconds",
-        "remove from, until, over and abort");
+        "remove from, until, during, over and abort");
   }
 }

@@ -115,11 +115,11 @@ class ThresholdRulesTest {
             "until must be a whole number of seconds >= 21 s, was 20 s"),
         arguments(
             slowdown().below(2).from(ofSeconds(5)),
-            "slowdown applies to the whole run; remove from, until, over and abort"),
+            "slowdown applies to the whole run; remove from, until, during, over and abort"),
         arguments(slowdown().below(1), "slowdown limit must be > 1, was 1"),
         arguments(
             slowdown().below(2).over(ofSeconds(5)),
-            "slowdown applies to the whole run; remove from, until, over and abort"),
+            "slowdown applies to the whole run; remove from, until, during, over and abort"),
         arguments(
             errorRate().atMost(1.5),
             "limit of a ratio must be <= 1, was 1.5; write atMost(0.015) for 1.5%"),
@@ -199,7 +199,7 @@ class ThresholdRulesTest {
 
     assertThat(Plans.mistakes(plan))
         .containsExactly(
-            "failedTime(shoppers) applies to the whole run; remove from, until, over"
+            "failedTime(shoppers) applies to the whole run; remove from, until, during, over"
                 + " and abort (threshold failedTime(shoppers) < 50% or abort)");
   }
 

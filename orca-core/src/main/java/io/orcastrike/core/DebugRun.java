@@ -120,7 +120,7 @@ public record DebugRun(
    */
   public static DebugRun of(Orca.Builder asked) throws TestNotFoundException, InterruptedException {
     try (TestBundle found = asked.loader.find(asked.test)) {
-      TestLifecycle leader = TestLifecycle.load(found, asked.settings(found), asked.secrets);
+      TestLifecycle leader = TestLifecycle.loadToRun(found, asked.settings(found), asked.secrets);
       return run(asked, leader, List.of(), Optional.empty());
     }
   }
@@ -326,7 +326,7 @@ public record DebugRun(
     if (results.stream().allMatch(result -> result.failure().isEmpty())) {
       names.unknownExemptions(plan).forEach(fault -> warnings.add(text(fault)));
     }
-    for (Threshold threshold : plan.plan().thresholds()) {
+    for (Threshold threshold : plan.thresholds()) {
       Metric metric = threshold.metric();
       if (plan.part().mayLack(metric)) {
         continue;

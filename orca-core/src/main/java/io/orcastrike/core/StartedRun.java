@@ -57,7 +57,7 @@ final class StartedRun implements Run {
 
   static Run start(Orca.Builder asked) throws TestNotFoundException {
     try (TestBundle found = asked.loader.find(asked.test)) {
-      TestLifecycle test = TestLifecycle.load(found, asked.settings(found), asked.secrets);
+      TestLifecycle test = TestLifecycle.loadToRun(found, asked.settings(found), asked.secrets);
       try {
         return start(asked, test);
       } catch (IOException e) {

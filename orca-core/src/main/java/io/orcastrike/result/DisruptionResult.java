@@ -2,6 +2,7 @@ package io.orcastrike.result;
 
 import io.orcastrike.api.Experimental;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -9,7 +10,7 @@ import java.util.Optional;
  * service was back. The threshold on its recovery is among the run's other thresholds.
  *
  * <p>A moment is counted from the start of the run. A request counts in the second in which it
- * ended, so all times but {@link #endedAt} are whole seconds.
+ * ended, so all times but those of the code are whole seconds.
  *
  * <p>Immutable. Only Orca implements it, and later versions may add methods.
  */
@@ -27,6 +28,12 @@ public interface DisruptionResult {
   /** Returns how far its code has come. */
   State state();
 
+  /**
+   * Returns when its code began, which is after the {@link #start} if the leader was late. It is
+   * empty if the code has not begun, and in results before format 13.
+   */
+  Optional<Duration> begunAt();
+
   /** Returns when its code returned or threw; empty if it has done neither. */
   Optional<Duration> endedAt();
 
@@ -35,13 +42,13 @@ public interface DisruptionResult {
 
   /**
    * Returns the time from its start until a request showed that the service had recovered, which
-   * can exceed the limit. It is zero if the service stayed within its limits, and empty if the run
-   * does not show that the service is back. During a run, it can still grow or become empty again.
+   * can exceed the limit. It is zero if the service showed no trouble, and empty if the run does
+   * not show that the service is back. During a run, it can still grow or become empty again.
    */
   Optional<Duration> recoveryTime();
 
   /**
-   * Returns the time from its start until the last slow or failed request; empty if the {@link
+   * Returns the time from its start until the end of the last trouble; empty if the {@link
    * #recoveryTime} is. The service recovered between the two, which differ if requests were rare.
    */
   Optional<Duration> minRecoveryTime();
@@ -60,6 +67,18 @@ public interface DisruptionResult {
    * leaves out. They have no points.
    */
   Stats excused();
+
+  /**
+   * Returns the checks of its excused period, which {@link RunReport#checks} leaves out. Results
+   * before format 13 have none.
+   */
+  List<CheckResult> excusedChecks();
+
+  /**
+   * Returns the sockets and streams of its excused period, which {@link RunReport#connections}
+   * leaves out. Results before format 13 have none.
+   */
+  List<ConnectionResult> excusedConnections();
 
   /** Tells whether its code was called. */
   default boolean hasBegun() {
@@ -86,7 +105,10 @@ public interface DisruptionResult {
   enum State {
     /** The run leaves it out, with its threshold and its excused period, as a smoke run does. */
     SKIPPED,
-    /** Its time has not come, or the run was stopped before. */
+    /**
+     * Its time has not come, the run was stopped before, the leader was too late for it, or the
+     * code of an earlier disruption still ran.
+     */
     NOT_BEGUN,
     /**
      * Its code still runs. In a report, it did so when Orca stopped waiting, or the leader died.

@@ -3,6 +3,8 @@ package io.orcastrike.result;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Metric.OfLedger.Anomaly;
+import io.orcastrike.api.Threshold;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -116,6 +118,33 @@ public sealed interface Remark {
   @Experimental
   record Writes(Anomaly anomaly, AffectedWrites writes, boolean foundNone, boolean foundOthers)
       implements Remark {}
+
+  /**
+   * What the service got wrong last, before it recovered from a disruption or the run ended.
+   *
+   * @param broken the kind of the threshold that it broke
+   * @param subject the name of that threshold's check or custom metric; may be empty
+   * @param beganEarlier whether it had broken such a threshold since before the disruption
+   */
+  @Experimental
+  record LastTrouble(Threshold.Kind broken, String subject, boolean beganEarlier)
+      implements Remark {}
+
+  /**
+   * Requests were too rare to show whether the service recovered in time.
+   *
+   * @param earliest the shortest recovery time that is possible; the observed one is the longest
+   */
+  @Experimental
+  record RecoveredBetween(Duration earliest) implements Remark {}
+
+  /** The code of the disruption returned only after the limit on the recovery. */
+  @Experimental
+  record CodeOverran() implements Remark {}
+
+  /** The disruption did not begin. */
+  @Experimental
+  record NotBegun() implements Remark {}
 
   /** What a ledger's reader or a final check reported. */
   @Experimental

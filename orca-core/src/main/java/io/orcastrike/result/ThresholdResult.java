@@ -24,10 +24,7 @@ public interface ThresholdResult {
   /** Returns the part of the rule after the operator, such as {@code 800 ms over 30 s}. */
   String limit();
 
-  /**
-   * Returns the metric in words, with any {@code from} and {@code until}, such as {@code p95 of
-   * "pay" from 06:00}.
-   */
+  /** Returns the metric in words, with any period, such as {@code p95 of "pay" from 06:00}. */
   String description();
 
   /** Returns what is checked. */
@@ -48,6 +45,10 @@ public interface ThresholdResult {
   /** Returns whether it limits whole iterations. */
   @Experimental
   boolean ofIterations();
+
+  /** Returns the disruption whose excused period it judges, if any. */
+  @Experimental
+  Optional<String> during();
 
   /** Returns where the rule comes from. */
   Origin origin();
@@ -153,8 +154,8 @@ public interface ThresholdResult {
   }
 
   /**
-   * Returns the observed value with its unit, such as {@code 17.4 ms}, or else {@code no data} or
-   * {@code unknown}.
+   * Returns the observed value with its unit, such as {@code 17.4 ms}, or else a few words, such as
+   * {@code no data}. A recovery that could not be judged may have a range.
    */
   String observedText();
 

@@ -46,14 +46,17 @@ record SearchSettings(
     // Trials skip the disruptions.
     List<Threshold> kept =
         (given.isEmpty() ? plan.thresholds() : given)
-            .stream().filter(each -> each.metric().kind() != Threshold.Kind.RECOVERY).toList();
+            .stream()
+                .filter(each -> each.metric().kind() != Threshold.Kind.RECOVERY)
+                .filter(each -> each.during().isEmpty())
+                .toList();
     if (kept.isEmpty()) {
       throw new InvalidSearchException(
           Subject.THRESHOLDS,
           "no threshold to search for: "
               + (given.isEmpty() && plan.thresholds().isEmpty()
                   ? "the plan defines none"
-                  : "a search skips disruptions, and with them the thresholds on a recovery"));
+                  : "a search skips disruptions, and with them their thresholds"));
     }
     for (Threshold threshold : kept) {
       if (threshold.from().isPositive() || threshold.until().isPresent()) {

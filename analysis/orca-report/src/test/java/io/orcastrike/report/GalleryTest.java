@@ -1423,6 +1423,39 @@ class GalleryTest {
     assertAnswer(name, report());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "passed-recovered-from-wrong-answers, check, 8, 20, false",
+    "passed-kept-up-with-errors, error, 8, 8.2, false",
+    "passed-during, none, 0, 0, true",
+    "failed-during, error, 8, 8.2, true",
+    "failed-too-slow-during, slow, 8, 14, true",
+    "failed-never-recovered-from-slowness, slow, 8, 99, false",
+    "failed-never-recovered-from-wrong-answers, check, 8, 99, false",
+    "failed-before-the-disruption, error, 2, 99, false"
+  })
+  void showsWhatWentWrongAroundADeployment(
+      String name, String harm, double from, double until, boolean demands) throws Exception {
+    plan.load("buyers", ARRIVALS.hold(ofSeconds(10)))
+        .scenario(
+            "buy",
+            it -> {
+              String now = run.millis() >= from * 1e3 && run.millis() < until * 1e3 ? harm : "";
+              call(it, "catalog", now.equals("slow") ? 3_000 : 40, now.equals("error") ? 502 : 200);
+              it.check("has items", !now.equals("check"));
+            })
+        .disrupt("deploy", ofSeconds(8), () -> {})
+        .threshold(recovery("deploy").below(ofSeconds(20)))
+        .threshold(p95().below(ofSeconds(1)))
+        .threshold(FEW_ERRORS);
+    if (demands) {
+      plan.threshold(errorRate().atMost(0).during("deploy"))
+          .threshold(p95().below(ofSeconds(2)).during("deploy"));
+    }
+
+    assertAnswer(name, report());
+  }
+
   @Test
   void failsOnLostWrites() throws Exception {
     buyers().scenario("buy", this::buy);

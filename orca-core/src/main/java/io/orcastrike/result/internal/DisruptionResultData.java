@@ -1,9 +1,12 @@
 package io.orcastrike.result.internal;
 
+import io.orcastrike.result.CheckResult;
+import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.DisruptionResult;
 import io.orcastrike.result.Stats;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** The implementation of {@link DisruptionResult}. */
@@ -13,6 +16,7 @@ public record DisruptionResultData(
     Duration start,
     Duration limit,
     State state,
+    Optional<Duration> begunAt,
     Optional<Duration> endedAt,
     Optional<String> thrown,
     Optional<Duration> recoveryTime,
@@ -20,8 +24,16 @@ public record DisruptionResultData(
     long failedRequests,
     Optional<Duration> failedFrom,
     Optional<Duration> failedUntil,
-    Stats excused)
+    Stats excused,
+    List<CheckResult> excusedChecks,
+    List<ConnectionResult> excusedConnections)
     implements DisruptionResult {
+  /** Copies the lists. */
+  public DisruptionResultData {
+    excusedChecks = List.copyOf(excusedChecks);
+    excusedConnections = List.copyOf(excusedConnections);
+  }
+
   /** Returns a builder with the required values set. The rest is empty or zero. */
   public static DisruptionResultDataBuilder builder(
       String name, Duration start, Duration limit, State state) {

@@ -22,7 +22,7 @@ import java.util.OptionalDouble;
 /**
  * The implementation of {@link ThresholdResult}.
  *
- * @param words the metric with any from and until, for people, such as: p95 of "pay"
+ * @param words the metric with any period, for people, such as: p95 of "pay"
  * @param successTimes the figure that it limits, if that is one of the times of successes
  */
 @RecordBuilder
@@ -42,6 +42,7 @@ public record ThresholdResultData(
     Optional<String> scenario,
     Optional<String> step,
     boolean ofIterations,
+    Optional<String> during,
     Optional<SuccessTimes> successTimes,
     Origin origin,
     Threshold.Comparison comparison,
@@ -99,6 +100,7 @@ public record ThresholdResultData(
         .scenario(Inspection.selector(metric).scenario())
         .step(Inspection.selector(metric).step())
         .ofIterations(Inspection.selector(metric).scope() == Selector.Scope.ITERATIONS)
+        .during(threshold.during())
         .successTimes(successTimesOf(metric))
         .origin(origin)
         .comparison(threshold.comparison())

@@ -1,10 +1,12 @@
 package io.orcastrike.core;
 
 import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.recovery;
 import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.orcastrike.api.Disruption;
 import io.orcastrike.api.Ledger;
@@ -81,6 +83,7 @@ class DisruptionRunTest {
     PrivateFolder.makeIn(killed);
     Plan.Builder plan =
         plan(5, () -> failures.release(15))
+            .threshold(errorRate().below(0.5).during("restart"))
             .finalCheck("copies", run -> Files.copy(journal(live), journal(killed)));
 
     RunReport report = run(plan).drones(2).results(runId -> live).start().await();
@@ -94,6 +97,7 @@ class DisruptionRunTest {
     RunReport recovered = Orca.recover(killed).report();
     assertThat(recovered.disruptions()).isEqualTo(report.disruptions());
     assertThat(recovered.measured()).isEqualTo(report.measured());
+    assertThat(recovered.thresholds()).containsAll(report.thresholds().subList(0, 2));
   }
 
   private static Path journal(Path folder) {
@@ -136,7 +140,7 @@ class DisruptionRunTest {
   }
 
   @Test
-  void waitsForCodeThatStillRunsAtTheLimitBeforeItReadsTheLedgers() throws Exception {
+  void goesOnWhileCodeOverrunsAndWaitsForItBeforeItReadsTheLedgers() throws Exception {
     CountDownLatch cleanedUp = new CountDownLatch(1);
     script.cleanup(drone -> cleanedUp.countDown());
     Disruption slow =
@@ -147,11 +151,66 @@ class DisruptionRunTest {
 
     RunReport report = run(plan(1, slow)).start().await();
 
-    assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
+    assertThat(report.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(report.loadAnswer().headline())
         .endsWith("the code of \"restart\" still ran at its limit of 1 s");
+    assertThat(report.iterationTotals().started()).isEqualTo(120);
     assertThat(report.disruptions().getFirst().state()).isEqualTo(State.RETURNED);
     assertThat(script.calls()).endsWith("returned", "read", "tearDown");
+  }
+
+  @Test
+  void failsAServiceForWhichTheCodeWaitsTooLongAndGivesUpTheNextDisruption() throws Exception {
+    CountDownLatch back = new CountDownLatch(1);
+    Plan.Builder plan =
+        plan(
+                2,
+                () -> {
+                  failures.release(40);
+                  back.await();
+                })
+            .load("watch", arrivalRate(perSecond(10)).hold(ofSeconds(15)))
+            .scenario(
+                "poll",
+                it -> {
+                  if (it.number() > 30 && failures.availablePermits() == 0) {
+                    back.countDown();
+                  }
+                })
+            .disrupt("second", ofSeconds(3), () -> script.calls.add("second"))
+            .threshold(recovery("second").below(ofSeconds(2)));
+
+    RunReport report = run(plan).start().await();
+
+    assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.FAILED);
+    assertThat(report.loadAnswer().headline()).contains("recovered only ", "40 requests failed");
+    assertThat(script.calls()).doesNotContain("second");
+  }
+
+  @Test
+  void abortsOnAThresholdThatAppliesDuringIt() throws Exception {
+    Plan.Builder plan =
+        plan(60, () -> failures.release(5))
+            .threshold(errorRate().atMost(0).during("restart").abort());
+
+    RunReport report = run(plan).start().await();
+
+    assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(report.iterationTotals().notReached()).isPositive();
+  }
+
+  @Test
+  void refusesAThresholdWhoseWholePeriodIsExcused() {
+    Orca.Builder run =
+        run(
+            plan(5, () -> {})
+                .threshold(errorRate().atMost(0).from(ofSeconds(1)).until(ofSeconds(6))));
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(run::start)
+        .withMessageContaining("replace from and until with during(\"restart\")");
+    assertThatIllegalArgumentException().isThrownBy(() -> DebugRun.of(run));
+    assertThat(script.calls()).doesNotContain("setUp");
   }
 
   @Test
@@ -209,12 +268,16 @@ class DisruptionRunTest {
 
   @Test
   void isSkippedByARunThatIsCutShort() throws Exception {
-    assertSkips(run(plan(5, () -> {})).maxDuration(ofSeconds(3)), Verdict.PASSED);
+    assertSkips(run(demanding(5)).maxDuration(ofSeconds(3)), Verdict.PASSED);
   }
 
   @Test
   void isSkippedByASmokeRun() throws Exception {
-    assertSkips(run(plan(1, () -> {})).smoke(0), Verdict.SMOKE_OK);
+    assertSkips(run(demanding(1)).smoke(0), Verdict.SMOKE_OK);
+  }
+
+  private Plan.Builder demanding(int limitSeconds) {
+    return plan(limitSeconds, () -> {}).threshold(errorRate().atMost(0).during("restart"));
   }
 
   private void assertSkips(Orca.Builder run, Verdict verdict) throws Exception {

@@ -182,7 +182,7 @@ class ResultJsonTest {
   @Test
   void writesKeyFieldsFirst() throws IOException {
     JsonNode json = document();
-    assertThat(json.get("schema").asText()).isEqualTo("orca.result/12");
+    assertThat(json.get("schema").asText()).isEqualTo("orca.result/13");
     assertThat(json.get("verdict").asText()).isEqualTo("FAILED");
     assertThat(json.get("exitCode").asInt()).isEqualTo(99);
     assertThat(json.at("/totals/dropped/limit").asInt()).isEqualTo(1);
@@ -292,7 +292,7 @@ class ResultJsonTest {
 
     assertThatThrownBy(() -> read(earlier.toString()))
         .hasMessageStartingWith(
-            "unsupported schema (expected \"orca.result/12\", found \"orca.result/3\"")
+            "unsupported schema (expected \"orca.result/13\", found \"orca.result/3\"")
         .hasMessageContaining("not comparable");
   }
 

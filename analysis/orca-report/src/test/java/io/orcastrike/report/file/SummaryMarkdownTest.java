@@ -3,6 +3,7 @@ package io.orcastrike.report.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.Threshold;
+import io.orcastrike.fixtures.Disrupted;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.internal.file.SummaryMarkdown;
 import io.orcastrike.report.internal.format.MarkdownFormatter;
@@ -40,6 +41,13 @@ class SummaryMarkdownTest {
     assertThat(text)
         .containsSubsequence("| price | 12 | 0 |", "<details>", "price | 12 |")
         .doesNotContain("cart", "first byte");
+  }
+
+  @Test
+  void keepsTheNameOfADisruptionAsText() {
+    String text = SummaryMarkdown.text(Disrupted.run(SampleReports.passed(), "<db> *cache*"));
+
+    assertThat(text).contains("Not counted").doesNotContain("<db>", " *cache*");
   }
 
   @Test

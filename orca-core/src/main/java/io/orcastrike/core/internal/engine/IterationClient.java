@@ -76,7 +76,7 @@ final class IterationClient implements ClientIteration {
   public void check(String name, boolean passed, boolean withRequest, Supplier<String> note) {
     checkName("check", name);
     if (counts(name) || (workload.schedule().isSmoke() && !state.hasEnded())) {
-      steps.recorder().check(name, passed, withRequest);
+      steps.recorder().check(name, steps.now(), passed, withRequest);
     }
     listener.checked(name, passed, note);
   }

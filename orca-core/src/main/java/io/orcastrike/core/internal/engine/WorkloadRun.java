@@ -232,7 +232,7 @@ public final class WorkloadRun {
   }
 
   void count(String counter, long amount) {
-    recorder.count(counter, amount);
+    recorder.count(counter, clock.nanos(), amount);
   }
 
   void value(String name, double value, boolean isShare) {

@@ -58,19 +58,35 @@ final class Disruptor {
    * Notes how the running disruption has ended, and begins the next if it is due.
    *
    * @param mayBegin if false, the disruptions that have not begun are given up
-   * @return why the run must end, if a disruption has thrown or run beyond its limit
+   * @return why the run must end, if a disruption has thrown, or its limit passed before it began
    */
   Optional<StopReason> poll(boolean mayBegin) {
-    Optional<StopReason> failure = check();
+    Optional<StopReason> failure = check().or(this::missed);
     PlannedDisruption next = waiting.peek();
-    if (failure.isPresent() || !mayBegin) {
+    boolean isDue = next != null && elapsed.get().compareTo(next.start()) >= 0;
+    // Code that still runs when the next is due has overrun its limit, so the run cannot pass.
+    if (failure.isPresent() || !mayBegin || (isDue && running != null)) {
       waiting.forEach(
           it -> events.accept(new DisruptionEvent(it.name(), State.NOT_BEGUN, elapsed.get(), "")));
       waiting.clear();
-    } else if (running == null && next != null && elapsed.get().compareTo(next.start()) >= 0) {
+    } else if (isDue) {
       begin(waiting.remove());
     }
     return failure;
+  }
+
+  private Optional<StopReason> missed() {
+    PlannedDisruption next = waiting.peek();
+    if (next == null) {
+      return Optional.empty();
+    }
+    Duration late = elapsed.get().minus(next.start());
+    Duration limit = Inspection.limit(Inspection.recovery(test.plan().plan(), next));
+    return late.compareTo(limit) < 0
+        ? Optional.empty()
+        : Optional.of(
+            StopReason.disruptionFailed(
+                "Orca was %s too late to begin \"%s\"".formatted(Formats.time(late), next.name())));
   }
 
   private void begin(PlannedDisruption planned) {
@@ -93,25 +109,19 @@ final class Disruptor {
 
   private Optional<StopReason> check() {
     Call call = running;
-    if (call == null) {
+    if (call == null || !call.task.isDone()) {
       return Optional.empty();
     }
+    running = null;
     String name = call.planned.name();
-    Duration time = elapsed.get();
-    if (call.task.isDone()) {
-      running = null;
-      time = Duration.ofNanos(call.endNanos.get());
-      if (call.task.state() == Future.State.FAILED) {
-        String thrown = test.text(call.task.exceptionNow());
-        events.accept(new DisruptionEvent(name, State.THREW, time, thrown));
-        return failed(name, "threw " + thrown);
-      }
-      events.accept(new DisruptionEvent(name, State.RETURNED, time, ""));
+    Duration time = Duration.ofNanos(call.endNanos.get());
+    if (call.task.state() == Future.State.FAILED) {
+      String thrown = test.text(call.task.exceptionNow());
+      events.accept(new DisruptionEvent(name, State.THREW, time, thrown));
+      return failed(name, "threw " + thrown);
     }
-    Duration limit = Inspection.limit(Inspection.recovery(test.plan().plan(), call.planned));
-    return time.compareTo(call.planned.start().plus(limit)) > 0
-        ? failed(name, "still ran at its limit of " + Formats.duration(limit))
-        : Optional.empty();
+    events.accept(new DisruptionEvent(name, State.RETURNED, time, ""));
+    return Optional.empty();
   }
 
   private static Optional<StopReason> failed(String name, String how) {
@@ -122,7 +132,7 @@ final class Disruptor {
    * Waits for a disruption that is under way, and interrupts it if it does not end.
    *
    * @param stopped whether to give up the wait
-   * @return as {@link #poll} does
+   * @return why the run is not completed, if the code has thrown or not returned
    */
   Optional<StopReason> finish(BooleanSupplier stopped) throws InterruptedException {
     Call call = running;
@@ -131,7 +141,8 @@ final class Disruptor {
     }
     try {
       var _ = TimeLimit.await(TimeLimit.endOf(call.task), MAX_AFTER_LOAD, stopped);
-      return check();
+      Optional<StopReason> thrown = check();
+      return running == null ? thrown : failed(call.planned.name(), "did not return");
     } finally {
       running = null;
       call.task.cancel(true);

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.api.Inspection;
+import io.orcastrike.api.Inspection.PlannedDisruption;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.LeakNames;
 import io.orcastrike.core.internal.ledger.WriteHistory;
@@ -10,6 +11,7 @@ import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.DroneAggregator;
 import io.orcastrike.core.internal.metrics.IndexedStats;
+import io.orcastrike.core.internal.metrics.JudgedSnapshots;
 import io.orcastrike.core.internal.metrics.RunAggregator;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesKey;
@@ -19,6 +21,7 @@ import io.orcastrike.core.internal.probe.CostHistory;
 import io.orcastrike.core.internal.probe.ProbeBatch;
 import io.orcastrike.core.internal.probe.ProbeTotals;
 import io.orcastrike.core.internal.probe.TargetHistory;
+import io.orcastrike.core.internal.verdict.DuringThresholds;
 import io.orcastrike.core.internal.verdict.Evaluation;
 import io.orcastrike.core.internal.verdict.IdleWorkloads;
 import io.orcastrike.core.internal.verdict.LoadPeriods;
@@ -50,6 +53,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -76,7 +80,13 @@ public final class RunResults {
   /** The aggregation without the excused periods; the same object if there are none. */
   private final RunAggregator judged;
 
+  /** The aggregations of the excused periods, by the names of their disruptions. */
+  private final Map<String, Excused> excused = new HashMap<>();
+
+  private record Excused(PlannedDisruption disruption, RunAggregator aggregation) {}
+
   private final RunEvaluator evaluator;
+  private final DuringThresholds duringThresholds;
   private final Recoveries recoveries;
   private final WriteHistory writes;
   private final TargetHistory target;
@@ -104,9 +114,10 @@ public final class RunResults {
     this.disruptions = plan.get().disruptions().size();
     this.names = List.copyOf(names);
     this.seconds = seconds;
-    this.evaluator = new RunEvaluator(plan.get().plan(), maxLag);
+    this.duringThresholds = new DuringThresholds(plan.get(), maxLag, this::during);
+    this.evaluator = new RunEvaluator(plan.get().plan(), duringThresholds, maxLag);
     this.target = new TargetHistory(plan.get().targetMetrics(), plan.get().measuredFrom());
-    this.parts = new ThresholdParts(plan.get().plan().thresholds());
+    this.parts = new ThresholdParts(plan.get().thresholds());
     this.costs = new CostHistory(target, plan.get().measuredFrom(), plan.get().excused());
     this.recoveries = new Recoveries(plan.get(), maxLag);
     this.writes =
@@ -117,8 +128,22 @@ public final class RunResults {
       this.judged = aggregation;
     } else {
       this.judged = new RunAggregator(names.size(), plan.get().thresholdNames(), this::judge);
-      aggregation.forwardTo(judged, () -> this.plan.get().excused());
+      aggregation.forwardTo(judged, new JudgedSnapshots(() -> this.plan.get().excused())::of);
+      plan.get().disruptions().forEach(this::aggregateExcusedPeriod);
     }
+  }
+
+  private void aggregateExcusedPeriod(PlannedDisruption disruption) {
+    String name = disruption.name();
+    int index = excused.size();
+    RunAggregator period =
+        new RunAggregator(
+            names.size(),
+            plan.get().thresholdNames(),
+            (second, _) -> duringThresholds.add(name, periodsDuring(name), second));
+    excused.put(name, new Excused(disruption, period));
+    aggregation.forwardTo(
+        period, (_, all) -> JudgedSnapshots.excused(plan.get().excused(), index, all));
   }
 
   private void judge(Second second, Interval unused) {
@@ -243,7 +268,7 @@ public final class RunResults {
         .targetSeries(target.series(target.seconds() - SHOWN_SECONDS))
         .oldestRunning(Duration.ofNanos(oldestMicros * 1_000))
         .thresholds(thresholds.toList())
-        .disruptions(recoveries.results(run.periods(), order()::series))
+        .disruptions(recoveries.results(run.periods(), this::during, order()::checks))
         .errors(aggregation.whole().errors())
         .checks(order().checks(run.whole().checks()))
         .counters(judged.counters())
@@ -283,7 +308,9 @@ public final class RunResults {
     costs.end();
     seeksLeaks = drones.stream().anyMatch(drone -> drone.setup().containsKey(LeakNames.SETUP));
     StatsTree tree = new StatsTree(order().series(aggregation.series()), aggregation.points());
-    Measurements run = measurements(judged, judged == aggregation ? tree : withJudgedSeries(tree));
+    Measurements run =
+        measurements(
+            judged, periods(judged), judged == aggregation ? tree : withJudgedSeries(tree));
     Evaluation evaluation =
         evaluator.evaluate(
             run,
@@ -313,7 +340,7 @@ public final class RunResults {
         .measured(run.measured())
         .warmUp(tree.warmUp(run.periods()::warmUp))
         .thresholds(evaluation.thresholds())
-        .disruptions(recoveries.results(run.periods(), order()::series))
+        .disruptions(recoveries.results(run.periods(), this::during, order()::checks))
         .errors(aggregation.whole().errors())
         .slowest(aggregation.whole().slowest())
         .slowestTraced(aggregation.slowestTraced())
@@ -359,13 +386,34 @@ public final class RunResults {
   }
 
   private Measurements measurements(RunAggregator of) {
-    return measurements(of, new StatsTree(order().series(of.series())));
+    return measurements(of, periods(of));
+  }
+
+  private Measurements measurements(RunAggregator of, LoadPeriods periods) {
+    return measurements(of, periods, new StatsTree(order().series(of.series())));
+  }
+
+  /** Returns the measurements of a disruption's excused period. */
+  private Measurements during(String disruption) {
+    return measurements(excused(disruption).aggregation, periodsDuring(disruption));
+  }
+
+  private Excused excused(String disruption) {
+    return Objects.requireNonNull(excused.get(disruption), disruption);
+  }
+
+  private LoadPeriods periodsDuring(String disruption) {
+    Excused period = excused(disruption);
+    return periods(period.aggregation, plan.get().during(period.disruption));
   }
 
   private LoadPeriods periods(RunAggregator of) {
+    return periods(of, plan.get());
+  }
+
+  private LoadPeriods periods(RunAggregator of, RunPlan seen) {
     Map<String, Double> stopped = new HashMap<>();
-    return new LoadPeriods(
-        plan.get(), name -> stopped.computeIfAbsent(name, any -> stopped(of, name)));
+    return new LoadPeriods(seen, name -> stopped.computeIfAbsent(name, any -> stopped(of, name)));
   }
 
   /** Returns the second at which the last drone stopped a workload, or else the present one. */
@@ -384,12 +432,11 @@ public final class RunResults {
     return last;
   }
 
-  private Measurements measurements(RunAggregator of, StatsTree tree) {
-    LoadPeriods periods = periods(of);
-    ExcusedPeriods excused = of == judged ? plan.get().excused() : ExcusedPeriods.NONE;
+  private Measurements measurements(RunAggregator of, LoadPeriods periods, StatsTree tree) {
+    ExcusedPeriods without = of == aggregation ? ExcusedPeriods.NONE : periods.plan().excused();
     return new Measurements(
         periods,
-        new IndexedStats(tree.measured(periods::measured, excused)),
+        new IndexedStats(tree.measured(periods::measured, without)),
         of.whole(),
         of.drones(),
         names,

@@ -83,6 +83,25 @@ public final class TestLifecycle {
     }
   }
 
+  /**
+   * {@linkplain #load Loads} a test for a new run, which has stricter rules than a recorded one.
+   *
+   * @throws IllegalArgumentException if a threshold {@linkplain RunPlan#requireJudgedPeriods can
+   *     have no data}
+   */
+  public static TestLifecycle loadToRun(
+      TestBundle found, RunSettings settings, Function<String, Optional<String>> secrets)
+      throws TestNotFoundException {
+    TestLifecycle test = load(found, settings, secrets);
+    try {
+      test.plan.requireJudgedPeriods();
+      return test;
+    } catch (IllegalArgumentException e) {
+      test.discard();
+      throw e;
+    }
+  }
+
   private RunPlan forRun(RunPlan overridden) {
     return settings.smokeFailures().isPresent() ? overridden.withDisruptions(0) : overridden;
   }

@@ -29,7 +29,7 @@ final class PlanLines {
 
   private PlanLines() {}
 
-  static List<PlanLine> of(Plan plan, List<Schedule> schedules) {
+  static List<PlanLine> of(Plan plan, List<Threshold> thresholds, List<Schedule> schedules) {
     List<PlanLine> lines = new ArrayList<>();
     lines.add(PlanLine.of("plan " + plan.name(), "plan", plan.name()));
     for (Target target : plan.targets()) {
@@ -44,7 +44,7 @@ final class PlanLines {
       }
       addDueTimes(lines, schedule);
     }
-    plan.thresholds().forEach(threshold -> lines.add(threshold(threshold)));
+    thresholds.forEach(threshold -> lines.add(threshold(threshold)));
     for (Inspection.Verification each : Inspection.verifications(plan)) {
       Ledger ledger = each.ledger();
       lines.add(
@@ -147,6 +147,7 @@ final class PlanLines {
         threshold.bound(),
         threshold.from(),
         threshold.until(),
+        threshold.during(),
         threshold.over(),
         threshold.aborts());
   }

@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,7 +108,10 @@ public final class PlanPart {
         && plan.thresholds().stream().map(Threshold::metric).anyMatch(metric::equals);
   }
 
-  /** Returns the plan with other workloads and thresholds. A disruption goes with its threshold. */
+  /**
+   * Returns the plan with other workloads and thresholds. A disruption goes with the threshold on
+   * its recovery, and the thresholds that apply during it go with the disruption.
+   */
   Plan with(List<Workload> workloads, List<Threshold> thresholds) {
     Plan.Builder copy = Plan.named(whole.name());
     whole.targets().forEach(target -> copy.target(target.toString()));
@@ -119,12 +123,14 @@ public final class PlanPart {
         scenario.feeders().forEach(copy::feed);
       }
     }
-    thresholds.forEach(copy::threshold);
+    Predicate<String> stays =
+        name -> thresholds.stream().anyMatch(it -> it.metric().equals(Metric.recovery(name)));
+    thresholds.stream().filter(it -> it.during().stream().allMatch(stays)).forEach(copy::threshold);
     Inspection.verifications(whole)
         .forEach(each -> copy.verify(each.ledger(), each.deadline(), each.reader()));
     Inspection.finalChecks(whole).forEach(each -> copy.finalCheck(each.name(), each.body()));
     for (Inspection.PlannedDisruption each : Inspection.disruptions(whole)) {
-      if (thresholds.stream().anyMatch(it -> it.metric().equals(Metric.recovery(each.name())))) {
+      if (stays.test(each.name())) {
         copy.disrupt(each.name(), each.start(), each.body());
       }
     }
@@ -179,8 +185,13 @@ public final class PlanPart {
     boolean missesItsPeriod =
         (threshold.from().isPositive() || threshold.until().isPresent() || isRecovery(threshold))
             && Inspection.workloads(whole).stream().anyMatch(this::startsEarlier);
+    Optional<Metric> recovery = threshold.during().map(Metric::recovery);
     try {
-      with(workloads, List.of(threshold));
+      with(
+          workloads,
+          whole.thresholds().stream()
+              .filter(it -> it.equals(threshold) || recovery.equals(Optional.of(it.metric())))
+              .toList());
     } catch (InvalidPlanException e) {
       return false; // it names a workload, a scenario or a time that the part does not have
     }

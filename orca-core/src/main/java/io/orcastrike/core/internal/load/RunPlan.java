@@ -44,15 +44,28 @@ public final class RunPlan {
   private final List<PlannedDisruption> disruptions;
   private final ExcusedPeriods excused;
 
+  /** With those that apply during a disruption, which {@link #plan} lacks. */
+  private final List<Threshold> thresholds;
+
   private RunPlan(
-      PlanPart part, Plan plan, List<Schedule> schedules, List<PlannedDisruption> disruptions) {
+      PlanPart part,
+      Plan plan,
+      List<Threshold> thresholds,
+      List<Schedule> schedules,
+      List<PlannedDisruption> disruptions,
+      ExcusedPeriods excused) {
     this.part = part;
     this.plan = plan;
+    this.thresholds = thresholds;
     this.schedules = List.copyOf(schedules);
     this.waits = schedules.stream().anyMatch(Schedule::waits);
     schedules.forEach(each -> byName.put(each.name(), each));
     this.disruptions = disruptions;
-    this.excused = new ExcusedPeriods(disruptions.stream().map(it -> span(plan, it)).toList());
+    this.excused = excused;
+  }
+
+  private static ExcusedPeriods excused(Plan plan, List<PlannedDisruption> disruptions) {
+    return new ExcusedPeriods(disruptions.stream().map(it -> span(plan, it)).toList());
   }
 
   private static ExcusedPeriods.Span span(Plan plan, PlannedDisruption disruption) {
@@ -86,7 +99,16 @@ public final class RunPlan {
           Schedule.of(workload, overrides, users, feeder -> made.rows(feeder, tests), taken));
       users += schedules.getLast().users();
     }
-    return new RunPlan(part, overridden, schedules, Inspection.disruptions(overridden))
+    List<Threshold> all = overridden.thresholds();
+    List<Threshold> usual = all.stream().filter(each -> each.during().isEmpty()).toList();
+    List<PlannedDisruption> disruptions = Inspection.disruptions(overridden);
+    return new RunPlan(
+            part,
+            usual.equals(all) ? overridden : part.with(Inspection.workloads(overridden), usual),
+            all,
+            schedules,
+            disruptions,
+            excused(overridden, disruptions))
         .with(Map.of());
   }
 
@@ -99,15 +121,28 @@ public final class RunPlan {
     return new RunPlan(
         part,
         plan,
+        thresholds,
         schedules.stream().map(each -> each.with(timing(each, finished))).toList(),
-        disruptions);
+        disruptions,
+        excused);
   }
 
   /** Returns the plan for a leader that runs only its first disruptions. Drones do not notice. */
   public RunPlan withDisruptions(int first) {
-    return first >= disruptions.size()
-        ? this
-        : new RunPlan(part, plan, schedules, disruptions.subList(0, first));
+    if (first >= disruptions.size()) {
+      return this;
+    }
+    List<PlannedDisruption> kept = disruptions.subList(0, first);
+    return new RunPlan(part, plan, thresholds, schedules, kept, excused(plan, kept));
+  }
+
+  /**
+   * Returns the plan as the thresholds that apply during a disruption see it: the roles are
+   * reversed, and all time outside the disruption's period is excused.
+   */
+  public RunPlan during(PlannedDisruption disruption) {
+    ExcusedPeriods rest = ExcusedPeriods.around(span(plan, disruption));
+    return new RunPlan(part, plan, thresholds, schedules, disruptions, rest);
   }
 
   /** Returns the disruptions that the run does not skip, the earliest first. */
@@ -162,9 +197,39 @@ public final class RunPlan {
     return schedules.stream().anyMatch(Schedule::hasArrivals);
   }
 
-  /** Returns the plan with its overridden load and thresholds. */
+  /**
+   * Returns the plan with its overridden load and thresholds. It lacks those that apply {@linkplain
+   * Threshold#during during} a disruption, so that no rule takes one for a limit on the whole run.
+   */
   public Plan plan() {
     return plan;
+  }
+
+  /** Returns all thresholds, with those that apply during a disruption. */
+  public List<Threshold> thresholds() {
+    return thresholds;
+  }
+
+  /**
+   * Rejects a threshold whose whole period is excused, and so can have no data. A plan does not,
+   * because the plans in journals must stay readable.
+   *
+   * @throws IllegalArgumentException if there is one
+   */
+  public void requireJudgedPeriods() {
+    for (Threshold each : thresholds) {
+      long from = each.from().toSeconds();
+      long until = each.until().map(Duration::toSeconds).orElse(Long.MAX_VALUE);
+      boolean isNeverExcused =
+          each.metric().subject().filter(LeakNames.METRICS::contains).isPresent();
+      if (excused.firstOutside(from) >= until && !isNeverExcused) {
+        String name = disruptions.get(excused.indexOf(from, until)).name();
+        throw new IllegalArgumentException(
+            ("threshold %s: its period lies within the excused period of \"%s\"; to judge that"
+                    + " period, replace from and until with during(\"%2$s\")")
+                .formatted(each, name));
+      }
+    }
   }
 
   /** Returns the part of the test's plan that was selected. */
@@ -197,7 +262,7 @@ public final class RunPlan {
   }
 
   private Set<String> subjects(Predicate<Threshold.Kind> selected) {
-    return plan.thresholds().stream()
+    return thresholds.stream()
         .map(Threshold::metric)
         .filter(metric -> selected.test(metric.kind()))
         .flatMap(metric -> metric.subject().stream())
@@ -329,6 +394,6 @@ public final class RunPlan {
    * whole nanoseconds, to reveal differences in arithmetic before the load starts.
    */
   public List<PlanLine> canonical() {
-    return PlanLines.of(plan, schedules);
+    return PlanLines.of(plan, thresholds, schedules);
   }
 }

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.metrics;
 
 import io.orcastrike.api.internal.LeakNames;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot.WorkloadCounts;
+import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.IterationTotals.Dropped;
 import io.orcastrike.result.internal.period.ExcusedPeriods;
 import java.util.HashMap;
@@ -11,7 +12,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Takes the excused periods out of the drones' snapshots, for the thresholds.
+ * Splits the drones' snapshots into what the usual thresholds judge, and what each excused period
+ * has. A snapshot that overlaps a period belongs to it as a whole.
  *
  * <p>Iterations and successful requests become a part of the warm-up, so that the counts still
  * balance and a request is still known to have worked. Leaks stay, and so do the arrivals that a
@@ -42,11 +44,8 @@ public final class JudgedSnapshots {
     MetricsSnapshotBuilder judged =
         MetricsSnapshotBuilder.builder(all)
             .drone(DroneStatsBuilder.builder(all.drone()).pauses(pauses).build());
-    // Checks and connections count when the snapshot is cut, which is just after its last second.
-    if (excused.overlap(all.from(), all.to() + 1)) {
-      judged
-          .checks(all.checks().stream().filter(it -> it.name().equals(LeakNames.CHECK)).toList())
-          .connections(List.of());
+    if (periodOfConnections(excused, all) >= 0) {
+      judged.connections(List.of());
     }
     if (!isExcused) {
       return judged.build();
@@ -54,6 +53,7 @@ public final class JudgedSnapshots {
     return judged
         .workloads(all.workloads().stream().flatMap(JudgedSnapshots::excuse).toList())
         .series(all.series().stream().flatMap(JudgedSnapshots::excuse).toList())
+        .checks(all.checks().stream().filter(JudgedSnapshots::isOfLeaks).toList())
         .distributions(
             all.distributions().stream()
                 .filter(each -> each.name().equals(LeakNames.OWN_MARKS))
@@ -62,6 +62,32 @@ public final class JudgedSnapshots {
         .counters(List.of())
         .errors(List.of())
         .build();
+  }
+
+  /**
+   * Returns what an excused period has of a snapshot. That always includes how late the drone was,
+   * since a delay has effects on later seconds.
+   *
+   * @param index of the period
+   */
+  public static MetricsSnapshot excused(ExcusedPeriods periods, int index, MetricsSnapshot all) {
+    MetricsSnapshotBuilder part =
+        periods.indexOf(all.from(), all.to()) == index
+            ? MetricsSnapshotBuilder.builder(all)
+                .checks(all.checks().stream().filter(it -> !isOfLeaks(it)).toList())
+            : MetricsSnapshotBuilder.builder().from(all.from()).to(all.to()).drone(all.drone());
+    return part.connections(
+            periodOfConnections(periods, all) == index ? all.connections() : List.of())
+        .build();
+  }
+
+  /** Connections count when the snapshot is cut, which is just after its last second. */
+  private static int periodOfConnections(ExcusedPeriods periods, MetricsSnapshot all) {
+    return periods.indexOf(all.from(), all.to() + 1L);
+  }
+
+  private static boolean isOfLeaks(CheckResult check) {
+    return check.name().equals(LeakNames.CHECK);
   }
 
   private PauseSums judged(Users users, PauseSums total, boolean isExcused) {

@@ -78,11 +78,6 @@ public final class MetricsAggregator {
     addRest(snapshot);
   }
 
-  /** Adds only the series of another sum. */
-  public void addSeries(MetricsAggregator other) {
-    other.series(key -> true).forEach(part -> sum(part.key()).add(part));
-  }
-
   /** Adds the errors of a snapshot, which only the sums of the whole run need. */
   void addErrors(MetricsSnapshot snapshot) {
     errors.add(snapshot);
@@ -134,7 +129,7 @@ public final class MetricsAggregator {
 
   /** Adds the series, the longest iterations and the custom distributions of another sum. */
   void addTotals(MetricsAggregator other) {
-    addSeries(other);
+    other.series(key -> true).forEach(part -> sum(part.key()).add(part));
     other.counts().forEach(sums::add);
     other.longest.forEach((key, micros) -> longest.merge(key, micros, Math::max));
     other.values.forEach(

@@ -6,7 +6,6 @@ import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.IntervalDataBuilder;
-import io.orcastrike.result.internal.period.ExcusedPeriods;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -14,12 +13,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -66,9 +63,16 @@ public final class RunAggregator {
   /** The end of the latest snapshot that began in a covered second. */
   private int coveredSnapshotsEnd;
 
-  private Optional<Judged> judged = Optional.empty();
+  private final List<Follower> followers = new ArrayList<>();
 
-  private record Judged(RunAggregator aggregator, JudgedSnapshots snapshots) {}
+  private record Follower(RunAggregator aggregator, Part part) {}
+
+  /** Selects what another aggregator gets. */
+  @FunctionalInterface
+  public interface Part {
+    /** Returns a part of a drone's next snapshot. */
+    MetricsSnapshot of(int drone, MetricsSnapshot all);
+  }
 
   /**
    * The parts of a snapshot whose effect depends on the order of adding. They wait until their
@@ -98,9 +102,9 @@ public final class RunAggregator {
     this.soFar = team == 1 ? whole : new MetricsAggregator();
   }
 
-  /** From now on, passes all that this gets on to another aggregator, without some periods. */
-  public void forwardTo(RunAggregator other, Supplier<ExcusedPeriods> without) {
-    judged = Optional.of(new Judged(other, new JudgedSnapshots(without)));
+  /** From now on, passes a part of each snapshot on to another aggregator. */
+  public void forwardTo(RunAggregator other, Part part) {
+    followers.add(new Follower(other, part));
   }
 
   /**
@@ -122,7 +126,7 @@ public final class RunAggregator {
     seconds.computeIfAbsent(second, _ -> new MetricsAggregator()).addDeferred(added);
     drones.get(drone).losses().add(second, added);
     coverUpTo(reached());
-    judged.ifPresent(it -> it.aggregator.add(drone, it.snapshots.of(drone, received), closes));
+    followers.forEach(it -> it.aggregator.add(drone, it.part.of(drone, received), closes));
     return added;
   }
 
@@ -132,8 +136,7 @@ public final class RunAggregator {
    */
   public void addAfterLoad(int drone, MetricsSnapshot received, boolean closes) {
     MetricsSnapshot added = addToTotals(drone, received, closes);
-    judged.ifPresent(
-        it -> it.aggregator.addAfterLoad(drone, it.snapshots.of(drone, received), closes));
+    followers.forEach(it -> it.aggregator.addAfterLoad(drone, it.part.of(drone, received), closes));
     if (!added.counters().isEmpty() || !added.distributions().isEmpty()) {
       int second = Math.max(covered, received.from());
       seconds.computeIfAbsent(second, _ -> new MetricsAggregator()).addDeferred(added);
@@ -177,7 +180,7 @@ public final class RunAggregator {
   public void finish(int drone) {
     drones.get(drone).finish();
     coverUpTo(reached());
-    judged.ifPresent(it -> it.aggregator.finish(drone));
+    followers.forEach(it -> it.aggregator.finish(drone));
   }
 
   /**
@@ -186,7 +189,7 @@ public final class RunAggregator {
   public void close() {
     coverUpTo(Math.max(whole.to(), seconds.isEmpty() ? 0 : seconds.lastKey() + 1));
     addInOrder(Integer.MAX_VALUE);
-    judged.ifPresent(it -> it.aggregator.close());
+    followers.forEach(it -> it.aggregator.close());
   }
 
   private void coverUpTo(int end) {

@@ -16,7 +16,8 @@ public final class JournalMigrations {
               JournalMigrations::to34,
               JournalMigrations::to35,
               JournalMigrations::to36,
-              JournalMigrations::to37));
+              JournalMigrations::to37,
+              JournalMigrations::to38));
 
   private JournalMigrations() {}
 
@@ -56,6 +57,17 @@ public final class JournalMigrations {
     }
     forEachDrone(entry, drone -> drone.path("streaks").forEach(JournalMigrations::addPage));
     snapshots(entry).forEach(it -> it.path("redirects").forEach(JournalMigrations::addSuspicion));
+  }
+
+  /** A threshold could not apply during a disruption. */
+  private static void to38(ObjectNode entry) {
+    for (String path : List.of("/plan/thresholds", "/settings/overrides/thresholds")) {
+      for (JsonNode each : entry.at(path)) {
+        if (each instanceof ObjectNode threshold) {
+          threshold.putNull("during");
+        }
+      }
+    }
   }
 
   private static void addSuspicion(JsonNode redirects) {

@@ -16,13 +16,17 @@ public final class ResultMigrations {
       new Migrations(
           9,
           List.of(
-              ResultMigrations::to10, ResultMigrations::unchanged, ResultMigrations::unchanged));
+              ResultMigrations::to10,
+              ResultMigrations::unchanged,
+              ResultMigrations::unchanged,
+              ResultMigrations::unchanged));
 
   public static final Migrations HISTORY =
       new Migrations(
           9,
           List.of(
               SecretsOfFormat9::maskRecord,
+              ResultMigrations::unchanged,
               ResultMigrations::unchanged,
               ResultMigrations::unchanged));
 
@@ -48,7 +52,7 @@ public final class ResultMigrations {
     }
   }
 
-  /** Formats 11 and 12 add only what may be missing. */
+  /** Formats 11 to 13 add only what may be missing. */
   private static void unchanged(ObjectNode document) {}
 
   private static void reportTo10(ObjectNode report) {

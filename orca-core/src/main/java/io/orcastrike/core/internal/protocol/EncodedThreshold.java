@@ -40,6 +40,7 @@ public record EncodedThreshold(
     @JsonSetter(nulls = Nulls.SET) @Nullable Rate rate,
     Duration from,
     @JsonSetter(nulls = Nulls.SET) @Nullable Duration until,
+    @JsonSetter(nulls = Nulls.SET) @Nullable String during,
     @JsonSetter(nulls = Nulls.SET) @Nullable Duration over,
     boolean aborts) {
   /** Encodes a threshold. */
@@ -61,6 +62,7 @@ public record EncodedThreshold(
         .rate(threshold.boundRate().orElse(null))
         .from(threshold.from())
         .until(threshold.until().map(EncodedThreshold::capped).orElse(null))
+        .during(threshold.during().orElse(null))
         .over(threshold.over().map(EncodedThreshold::capped).orElse(null))
         .aborts(threshold.aborts())
         .build();
@@ -84,6 +86,7 @@ public record EncodedThreshold(
             : metric.compare(comparison, bound);
     threshold = threshold.from(from);
     threshold = until == null ? threshold : threshold.until(until);
+    threshold = during == null ? threshold : threshold.during(during);
     threshold = over == null ? threshold : threshold.over(over);
     return aborts ? threshold.abort() : threshold;
   }

@@ -23,8 +23,11 @@ public final class BackgroundRecorder {
   public void count(String counter, long amount) {
     Arguments.checkName("counter", counter);
     Run current = run;
-    if (current != null && current.isMeasured.test(current.clock.nanos())) {
-      current.recorder.count(counter, amount);
+    if (current != null) {
+      long now = current.clock.nanos();
+      if (current.isMeasured.test(now)) {
+        current.recorder.count(counter, now, amount);
+      }
     }
   }
 

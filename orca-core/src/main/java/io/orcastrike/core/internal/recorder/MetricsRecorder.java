@@ -62,7 +62,7 @@ public final class MetricsRecorder {
   private final Map<SeriesKey, SeriesRecorder> cells = new ConcurrentHashMap<>();
   private final Map<String, WorkloadRecorder> workloads = new ConcurrentHashMap<>();
   private final Map<CheckKey, CheckCell> checks = new ConcurrentHashMap<>();
-  private final Map<String, LongAdder> counters = new ConcurrentHashMap<>();
+  private final Map<String, SecondCounter> counters = new ConcurrentHashMap<>();
   private final Map<String, SeriesRecorder> values = new ConcurrentHashMap<>();
   private final Map<ScenarioKey, ScenarioRecorder> scenarios = new ConcurrentHashMap<>();
   private final UnsentSteps unsent = new UnsentSteps();
@@ -85,7 +85,8 @@ public final class MetricsRecorder {
 
   private record CheckKey(String scenario, String name) {}
 
-  private record CheckCell(LongAdder passed, LongAdder failedAlone, LongAdder failedWithRequest) {}
+  private record CheckCell(
+      SecondCounter passed, SecondCounter failedAlone, SecondCounter failedWithRequest) {}
 
   /**
    * Creates a recorder for code without a test class, such as a warm-up. It logs no exchanges: they
@@ -184,13 +185,13 @@ public final class MetricsRecorder {
   }
 
   /** Adds to a custom counter. */
-  public void count(String given, long amount) {
+  public void count(String given, long nowNanos, long amount) {
     String name = name(given);
-    LongAdder counter = counters.get(name);
+    SecondCounter counter = counters.get(name);
     if (counter == null) {
-      counter = counters.computeIfAbsent(counterNames.admit(name), key -> new LongAdder());
+      counter = counters.computeIfAbsent(counterNames.admit(name), _ -> new SecondCounter());
     }
-    counter.add(amount);
+    counter.add(second(nowNanos), amount);
   }
 
   /** Records a value in a custom distribution, or 1 or 0 in a share. */
@@ -247,10 +248,10 @@ public final class MetricsRecorder {
             .longest(cut(ScenarioRecorder::cutLongest))
             .unfinished(cut(ScenarioRecorder::cutUnfinished))
             .journeys(cut(ScenarioRecorder::cutJourney))
-            .checks(cutChecks())
+            .checks(cutChecks(second))
             .connections(connections.cut())
             .redirects(redirects.cut())
-            .counters(cutCounters())
+            .counters(cutCounters(second))
             .distributions(cutValues(second))
             .errors(errors.cut(second))
             .slowest(cut(ScenarioRecorder::cutSlowest))
@@ -351,13 +352,13 @@ public final class MetricsRecorder {
     return stepNames;
   }
 
-  void check(String scenario, String name, boolean passed, boolean withRequest) {
+  void check(String scenario, String name, long nowNanos, boolean passed, boolean withRequest) {
     CheckCell cell =
         checks.computeIfAbsent(
             new CheckKey(scenario, checkNames.admit(name(name))),
-            key -> new CheckCell(new LongAdder(), new LongAdder(), new LongAdder()));
-    LongAdder failures = withRequest ? cell.failedWithRequest : cell.failedAlone;
-    (passed ? cell.passed : failures).increment();
+            _ -> new CheckCell(new SecondCounter(), new SecondCounter(), new SecondCounter()));
+    SecondCounter failures = withRequest ? cell.failedWithRequest : cell.failedAlone;
+    (passed ? cell.passed : failures).add(second(nowNanos), 1);
   }
 
   void connection(String scenario, Connection event, List<String> tokens) {
@@ -406,13 +407,13 @@ public final class MetricsRecorder {
     return reader.withoutSecrets(text);
   }
 
-  private List<CheckResult> cutChecks() {
+  private List<CheckResult> cutChecks(int second) {
     List<CheckResult> result = new ArrayList<>();
     checks.forEach(
         (key, cell) -> {
-          long passed = cell.passed.sumThenReset();
-          long withRequest = cell.failedWithRequest.sumThenReset();
-          long failed = cell.failedAlone.sumThenReset() + withRequest;
+          long passed = cell.passed.cut(second);
+          long withRequest = cell.failedWithRequest.cut(second);
+          long failed = cell.failedAlone.cut(second) + withRequest;
           if (passed + failed > 0) {
             result.add(new CheckResult(key.scenario, key.name, passed, failed, withRequest));
           }
@@ -420,11 +421,11 @@ public final class MetricsRecorder {
     return result;
   }
 
-  private List<MetricsSnapshot.Counter> cutCounters() {
+  private List<MetricsSnapshot.Counter> cutCounters(int second) {
     List<MetricsSnapshot.Counter> result = new ArrayList<>();
     counters.forEach(
-        (name, adder) -> {
-          long amount = adder.sumThenReset();
+        (name, counter) -> {
+          long amount = counter.cut(second);
           if (amount != 0) {
             result.add(new MetricsSnapshot.Counter(name, amount));
           }

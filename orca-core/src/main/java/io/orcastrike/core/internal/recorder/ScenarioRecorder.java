@@ -352,8 +352,8 @@ public final class ScenarioRecorder {
    *
    * @param withRequest whether a failure belongs to a request that fails too
    */
-  public void check(String name, boolean passed, boolean withRequest) {
-    recorder.check(scenario, name, passed, withRequest);
+  public void check(String name, long nowNanos, boolean passed, boolean withRequest) {
+    recorder.check(scenario, name, nowNanos, passed, withRequest);
   }
 
   /** Counts what happened to a socket or stream. */

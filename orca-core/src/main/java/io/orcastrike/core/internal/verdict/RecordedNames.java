@@ -128,7 +128,7 @@ public final class RecordedNames {
    * step could be in an omitted scenario, or among the merged names.
    */
   public List<Fault> unknownExemptions(RunPlan plan) {
-    return plan.plan().thresholds().stream()
+    return plan.thresholds().stream()
         .map(Threshold::metric)
         .filter(metric -> !plan.part().mayLack(metric))
         .flatMap(

@@ -33,9 +33,9 @@ public final class RunEvaluator {
    *
    * @param maxLag delays of the drones up to this do not change the verdict
    */
-  public RunEvaluator(Plan plan, Duration maxLag) {
+  public RunEvaluator(Plan plan, DuringThresholds during, Duration maxLag) {
     this.maxLag = maxLag;
-    this.thresholds = new RunThresholds(plan);
+    this.thresholds = new RunThresholds(plan, during);
     this.hungRequests = new HungRequests(plan);
   }
 

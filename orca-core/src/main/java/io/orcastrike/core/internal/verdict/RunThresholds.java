@@ -37,14 +37,14 @@ final class RunThresholds {
    * The results of the thresholds.
    *
    * @param results of those that decide the verdict
-   * @param unmet those of them on the load that did not pass
+   * @param unmet those of them that did not pass, on the load outside the excused periods
    * @param warnings the thresholds that were left out, and the defaults that only warn
    */
   record Judged(List<ThresholdResult> results, List<Breach> unmet, List<Fault> warnings) {}
 
-  RunThresholds(Plan plan) {
+  RunThresholds(Plan plan, DuringThresholds during) {
     ThresholdEvaluators all = new ThresholdEvaluators(plan, slowdowns);
-    this.planned = all.ofLoad();
+    this.planned = Stream.concat(all.ofLoad().stream(), during.planned().stream()).toList();
     this.defaults = new DefaultThresholds(plan, all);
     this.leaks = new LeakDefault(plan);
     this.ledgers = all.ofLedgers();
@@ -118,13 +118,14 @@ final class RunThresholds {
         omitted.add(result.expression());
       } else {
         results.add(result);
-        if (result.state() != State.PASSED) {
+        if (result.state() != State.PASSED && result.during().isEmpty()) {
           unmet.add(new Breach(each.threshold(), result, false));
         }
       }
     }
     List<Fault> warnings = new ArrayList<>();
-    for (Breach each : defaults.breaches(run, missing, periods, lasting, List.copyOf(results))) {
+    List<ThresholdResult> usual = results.stream().filter(it -> it.during().isEmpty()).toList();
+    for (Breach each : defaults.breaches(run, missing, periods, lasting, usual)) {
       if (each.isWarning()) {
         warnings.add(new Fault.DefaultExceeded(each.result()));
       } else {

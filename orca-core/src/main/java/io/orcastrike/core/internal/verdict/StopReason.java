@@ -37,7 +37,7 @@ public record StopReason(Verdict verdict, Fault fault, boolean interrupts) {
     return new StopReason(Verdict.NOT_COMPLETED, new Fault.RunFailed(reason), true);
   }
 
-  /** Returns the reason of a run whose disruption threw, or did not return in time. */
+  /** Returns the reason of a run whose disruption threw, never returned, or could not begin. */
   public static StopReason disruptionFailed(String reason) {
     return new StopReason(Verdict.NOT_COMPLETED, new Fault.RunFailed(reason), false);
   }

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.verdict;
 
 import static io.orcastrike.core.internal.verdict.Measurements.MIN_CASES;
 
+import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import java.util.HashMap;
 import java.util.List;
@@ -93,9 +94,9 @@ final class Track {
         judge(owner, moved.sum(), new Stretch(moved.start(), tick.end()));
       }
     } else if (abortsOnSum()) {
-      long from =
-          Math.max(tick.periods.plan().measuredFrom(), criterion.threshold().from().toSeconds());
-      judge(ANY_WORKLOAD, sum, new Stretch((int) from, tick.end()));
+      RunPlan plan = tick.periods.plan();
+      long from = Math.max(plan.measuredFrom(), criterion.threshold().from().toSeconds());
+      judge(ANY_WORKLOAD, sum, new Stretch((int) plan.excused().firstOutside(from), tick.end()));
     }
   }
 

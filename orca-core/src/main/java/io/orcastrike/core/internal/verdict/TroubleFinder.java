@@ -1,54 +1,62 @@
 package io.orcastrike.core.internal.verdict;
 
-import static io.orcastrike.core.internal.verdict.Measurements.MIN_CASES;
-
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Threshold.Kind;
+import io.orcastrike.api.internal.LeakNames;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
+import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Stats;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
- * Finds the seconds in which a service had not recovered: those with slow or failed requests, in a
- * window that breaks a threshold on times or errors, and those in which a stall ended.
+ * Finds the seconds in which a service had not recovered: those with bad cases, in a window that
+ * breaks a threshold which {@linkplain Inspection#definesRecovery defines the recovery}, and those
+ * in which a stall ended.
  *
  * <p>Used by one thread at a time.
  */
 final class TroubleFinder {
-  /** The seconds of a window. Those without a request do not count, since users may all pause. */
-  static final int WINDOW = 5;
-
-  /** By how many standard deviations bad cases must exceed those that the service always has. */
-  private static final double BEYOND_CHANCE = 3;
+  static final Criterion ANY_REQUEST = successOf(Selector.ALL);
 
   private final Plan plan;
   private final int firstStart;
   private final boolean isBestCase;
   private final List<Threshold> limits;
-  private final Map<List<Object>, Watch> watches = new HashMap<>();
+  private final Map<List<Object>, TroubleWatch> watches = new HashMap<>();
   private final StallDetector stalls = new StallDetector();
 
   /**
-   * Slow or failed requests that ended in a second.
+   * Bad cases that ended in a second.
    *
+   * @param metric of the threshold that they broke
    * @param affected what must succeed again
    * @param began the second in which the longest of them began
    */
-  record Trouble(Set<Selector> affected, int began, boolean isOfErrors) {}
+  record Trouble(Metric metric, Set<Criterion> affected, int began) {}
+
+  /** How some requests, checks or values fared in a second. */
+  enum Outcome {
+    /** At least one was good. */
+    SUCCEEDED,
+    /** There were only bad ones. */
+    FAILED,
+    NONE
+  }
 
   /**
    * Creates a finder for the run as it was measured, or for its best case.
@@ -61,40 +69,62 @@ final class TroubleFinder {
     this.isBestCase = isBestCase;
     this.limits =
         plan.thresholds().stream()
-            .filter(it -> Set.of(Kind.LATENCY, Kind.ERROR_RATE).contains(it.metric().kind()))
+            .filter(Inspection::definesRecovery)
+            .filter(it -> it.metric().subject().filter(LeakNames.METRICS::contains).isEmpty())
             .toList();
   }
 
   /** Returns the trouble of a second. Call once for each, in order. */
   List<Trouble> add(LoadPeriods periods, GeneratorLag lag) {
     Second second = lag.second();
+    Set<TroubleWatch> all = new LinkedHashSet<>();
+    addPlanned(all, second);
+    addDefaultsOnErrors(all, second);
+    addDefaultsOnChecks(all, second);
     List<Trouble> found = new ArrayList<>();
-    for (Watch watch : watches(second)) {
-      if (watch.add(sample(watch.criterion.reader(), watch.criterion.of(), periods, lag), second)) {
-        found.add(trouble(watch.criterion, second));
+    for (TroubleWatch watch : all) {
+      if (watch.add(second.number(), sample(watch.criterion(), periods, lag))) {
+        found.add(trouble(watch.criterion(), second));
       }
     }
     for (SeriesCount stalled : stalls.add(periods, lag.all())) {
-      found.add(new Trouble(Set.of(Selector.ALL), second.start(stalled.maxMicros()), false));
+      found.add(
+          new Trouble(
+              Metric.stalledTime(stalled.key().workload()),
+              Set.of(ANY_REQUEST),
+              second.start(stalled.maxMicros())));
     }
     return found;
   }
 
-  /** Tells whether some requests failed in a second, and none succeeded. */
-  boolean onlyFailed(Selector of, LoadPeriods periods, GeneratorLag lag) {
-    return lag.second().select(of).succeeded() == 0
-        && sample(new ShareReader.Errors(of, false), of, periods, lag).badCases > 0;
+  Outcome outcome(Criterion of, LoadPeriods periods, GeneratorLag lag) {
+    Sample sample = sample(of, periods, lag);
+    if (sample.total > sample.badCases) {
+      return Outcome.SUCCEEDED;
+    }
+    return sample.badCases > 0 ? Outcome.FAILED : Outcome.NONE;
   }
 
-  private Sample sample(MetricReader reader, Selector of, LoadPeriods periods, GeneratorLag lag) {
-    Sample measured = reader.sample(periods.plan(), lag.second());
+  /** Returns the kinds of thresholds that are failing now, and the second since which each has. */
+  Map<Kind, Integer> failing() {
+    Map<Kind, Integer> since = new EnumMap<>(Kind.class);
+    for (TroubleWatch each : watches.values()) {
+      Kind kind = each.criterion().threshold().metric().kind();
+      each.failingSince().ifPresent(second -> since.merge(kind, second, Math::min));
+    }
+    return since;
+  }
+
+  private Sample sample(Criterion of, LoadPeriods periods, GeneratorLag lag) {
+    Sample measured = of.reader().sample(periods.plan(), lag.second());
     return new Sample()
-        .addCounts(isBestCase ? lag.bestCase(reader, of, List.of(), measured) : measured);
+        .addCounts(
+            isBestCase
+                ? lag.bestCase(of.reader(), of.of(), periods.plan().schedules(), measured)
+                : measured);
   }
 
-  /** Returns the plan's thresholds, and the defaults on errors that it does not loosen. */
-  private List<Watch> watches(Second second) {
-    Set<Watch> all = new HashSet<>();
+  private void addPlanned(Set<TroubleWatch> all, Second second) {
     for (Threshold limit : limits) {
       Selector of = Inspection.selector(limit.metric());
       if (of.scope() == Selector.Scope.EACH_REQUEST) {
@@ -106,6 +136,10 @@ final class TroubleFinder {
         all.add(watch(limit, of));
       }
     }
+  }
+
+  /** Adds those that the plan does not loosen. */
+  private void addDefaultsOnErrors(Set<TroubleWatch> all, Second second) {
     for (Stats scenario : second.measured().children()) {
       List<Predicate<String>> allowed =
           limits.stream()
@@ -126,7 +160,18 @@ final class TroubleFinder {
         }
       }
     }
-    return List.copyOf(all);
+  }
+
+  /** Adds those that the plan does not replace. A leak is never excused, so it is no trouble. */
+  private void addDefaultsOnChecks(Set<TroubleWatch> all, Second second) {
+    for (CheckResult check : second.counts().checks()) {
+      Metric.WithMinimum rate = Metric.checkRate(check.name());
+      if (limits.stream().map(Threshold::metric).noneMatch(rate::equals)
+          && !check.name().equals(LeakNames.CHECK)) {
+        MetricReader reader = new ShareReader.Checks(check.name(), true);
+        all.add(watch(rate.atLeast(1 - ErrorLimits.MAX_ERRORS), Selector.ALL, () -> reader));
+      }
+    }
   }
 
   /** A journey with pauses ends long after the request that slowed it down. */
@@ -136,75 +181,57 @@ final class TroubleFinder {
             .anyMatch(each -> of.covers(each.key().scenario()) && each.pausedMicros() > 0);
   }
 
-  private Watch watch(Threshold limit, Selector of) {
+  private TroubleWatch watch(Threshold limit, Selector of) {
+    return watch(limit, of, () -> ThresholdTracker.readerOf(limit, of));
+  }
+
+  private TroubleWatch watch(Threshold limit, Selector of, Supplier<MetricReader> reader) {
     return watches.computeIfAbsent(
         List.of(limit, of),
-        first -> new Watch(new Criterion(limit, of, ThresholdTracker.readerOf(limit, of))));
+        _ -> new TroubleWatch(new Criterion(limit, of, reader.get()), firstStart));
   }
 
   private static Selector request(Optional<String> scenario, String name) {
     return new Selector(scenario, Selector.Scope.EACH_REQUEST, Optional.of(name));
   }
 
-  private Trouble trouble(Criterion broken, Second second) {
-    boolean isOfErrors = broken.threshold().metric().kind() == Kind.ERROR_RATE;
-    Set<Selector> affected = new HashSet<>(Set.of(broken.of()));
-    if (isOfErrors && broken.of().step().isEmpty()) {
-      for (Stats scenario : second.measured().children()) {
-        scenario.requests().stream()
-            .filter(each -> each.failed() > 0 && broken.of().covers(scenario.name()))
-            .filter(each -> !ErrorLimits.mayAlwaysFail(plan, scenario.name(), each.name()))
-            .forEach(each -> affected.add(request(Optional.of(scenario.name()), each.name())));
-      }
-    }
-    Stats calls = second.select(broken.of());
-    Stats bad = isOfErrors ? calls : calls.includingFailures();
-    long longest = (isOfErrors ? bad.failureTimesMicros() : bad.timesMicros()).max().orElse(0);
-    return new Trouble(affected, second.start(longest), isOfErrors);
+  private static Criterion successOf(Selector calls) {
+    return new Criterion(Metric.errorRate().atMost(0), calls, new ShareReader.Errors(calls, true));
   }
 
-  /** A threshold with its latest window. */
-  private final class Watch {
-    final Criterion criterion;
-    private final Deque<Sample> window = new ArrayDeque<>();
-    private final Sample undisturbed = new Sample();
-
-    Watch(Criterion criterion) {
-      this.criterion = criterion;
-    }
-
-    /** Adds the counts of a second, and tells whether it had trouble. */
-    boolean add(Sample sample, Second second) {
-      if (sample.total == 0 || !criterion.covers(second.number())) {
-        return false;
+  private Trouble trouble(Criterion broken, Second second) {
+    Metric metric = broken.threshold().metric();
+    Stats calls = second.select(broken.of());
+    Set<Criterion> affected = new HashSet<>(Set.of(successOf(broken.of())));
+    return switch (metric.kind()) {
+      case ERROR_RATE -> {
+        if (broken.of().step().isEmpty()) {
+          addFailedRequests(affected, broken.of(), second);
+        }
+        yield new Trouble(
+            metric, affected, second.start(calls.failureTimesMicros().max().orElse(0)));
       }
-      // A service that always has a few bad cases is not still down because of a lone one.
-      boolean isLone =
-          undisturbed.badCases > 0
-              && sample.badCases < 2
-              && (window.isEmpty() || window.getLast().badCases == 0);
-      if (window.size() == WINDOW) {
-        window.removeFirst();
-      }
-      window.addLast(sample);
-      if (second.number() < firstStart) {
-        undisturbed.addCounts(sample);
-        return false;
-      }
-      Sample sum = window.stream().reduce(new Sample(), Sample::addCounts);
-      return !isLone
-          && isUnusual(sample)
-          && isUnusual(sum)
-          && criterion.failsOnCounts(sum, MIN_CASES);
-    }
+      case LATENCY ->
+          new Trouble(
+              metric,
+              affected,
+              second.start(calls.includingFailures().timesMicros().max().orElse(0)));
+      // A total has no good cases, so any success shows that the service is back.
+      default ->
+          new Trouble(
+              metric,
+              Inspection.isTotal(metric.kind()) ? affected : Set.of(broken),
+              second.number());
+    };
+  }
 
-    /** A service that is just within a limit breaks it in some windows, by chance. */
-    private boolean isUnusual(Sample sample) {
-      // More than half would be a failure of its own, and must not hide this one.
-      double share = Math.min(0.5, undisturbed.badCases / Math.max(1, undisturbed.total));
-      double usual = share * sample.total;
-      return sample.badCases > usual + BEYOND_CHANCE * Math.sqrt(usual * (1 - share))
-          || sample.badCases >= sample.total;
+  private void addFailedRequests(Set<Criterion> affected, Selector of, Second second) {
+    for (Stats scenario : second.measured().children()) {
+      scenario.requests().stream()
+          .filter(each -> each.failed() > 0 && of.covers(scenario.name()))
+          .filter(each -> !ErrorLimits.mayAlwaysFail(plan, scenario.name(), each.name()))
+          .map(each -> successOf(request(Optional.of(scenario.name()), each.name())))
+          .forEach(affected::add);
     }
   }
 }

@@ -118,7 +118,15 @@ public final class AnswerWording {
               plan + " did not work",
               breaches.worst().map(Breach::clause).orElseGet(this::whyBroken));
       case INVALID -> new Headline(none + ": " + trust.shortfall());
-      case INCONCLUSIVE -> new Headline(none + ": data is missing that could change the verdict");
+      case INCONCLUSIVE ->
+          new Headline(
+              "%s: %s"
+                  .formatted(
+                      none,
+                      new DisruptionWording(report)
+                          .doubt()
+                          .map(DisruptionWording.Doubt::reason)
+                          .orElse("data is missing that could change the verdict")));
       case NO_QUORUM -> because(none, "too few drones joined");
       case NOT_PREPARED -> because(none, "the test could not be prepared");
       case USAGE -> because(none, "the test, or the way it was started, has a mistake");

@@ -7,11 +7,13 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Verdict;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A threshold that is a reason why a run did not pass. */
 public record Breach(RunReport report, ThresholdResult result) {
@@ -91,7 +93,7 @@ public record Breach(RunReport report, ThresholdResult result) {
       return FaultWording.ALONE.sentence(first).brief()
           + (needsScenario ? " in scenario " + FaultWording.quote(place.scenario()) : "");
     }
-    Stats all = ThresholdResults.requests(worst(), report.measured());
+    Stats all = ThresholdResults.requests(worst(), judged());
     boolean isOne = worst().faults().size() == 1;
     String counts =
         isOne
@@ -112,6 +114,11 @@ public record Breach(RunReport report, ThresholdResult result) {
       return counts;
     }
     return counts + (alike == failed ? "" : ", mostly") + " with status " + status.getAsInt();
+  }
+
+  /** Returns the figures of the time that it judged. */
+  Stats judged() {
+    return ThresholdResults.judged(result, report);
   }
 
   /** Says all about it without the rest of the answer: its figure, its period and the details. */
@@ -147,7 +154,7 @@ public record Breach(RunReport report, ThresholdResult result) {
    * Explains its figure if its {@link #clause()} counts iterations or groups instead; may be empty.
    */
   public String note() {
-    Stats all = ThresholdResults.requests(result, report.measured());
+    Stats all = ThresholdResults.requests(result, judged());
     boolean countsRequests =
         result.kind() == Threshold.Kind.ERROR_RATE
             && !result.ofIterations()
@@ -172,6 +179,7 @@ public record Breach(RunReport report, ThresholdResult result) {
         || (hasFailed() && result.kind() == Threshold.Kind.ERROR_RATE)
         || (hasFailed() && result.kind() == Threshold.Kind.LATENCY)
         || remark instanceof Remark.FewValues
+        || (result.kind() == Threshold.Kind.RECOVERY && isInHeadline(remark))
         || worst.faults().stream().limit(1).anyMatch(this::needsNoExplanation)) {
       return "";
     }
@@ -179,6 +187,13 @@ public record Breach(RunReport report, ThresholdResult result) {
         remark instanceof Remark.NotMeasured || remark instanceof Remark.HeldUntilUsersLeft;
     return (needsName && worst.faults().isEmpty() ? worst.description() + ": " : "")
         + worst.explanation();
+  }
+
+  private boolean isInHeadline(@Nullable Remark ofRecovery) {
+    return ofRecovery instanceof Remark.LastTrouble
+        || (report.verdict() == Verdict.INCONCLUSIVE
+            && !(ofRecovery instanceof Remark.DataMissing)
+            && !(ofRecovery instanceof Remark.CodeOverran));
   }
 
   /** The cause of the run explains errors, and the clause may say all of a fault. */
@@ -239,7 +254,9 @@ public record Breach(RunReport report, ThresholdResult result) {
 
   public Topic topic() {
     boolean wasOnlySlow = result.kind() == Threshold.Kind.RECOVERY && result.faults().isEmpty();
-    return wasOnlySlow ? Topic.SPEED : Topic.of(result.kind());
+    return ThresholdResults.lastTrouble(result)
+        .map(it -> Topic.of(it.broken()))
+        .orElse(wasOnlySlow ? Topic.SPEED : Topic.of(result.kind()));
   }
 
   /** Tells whether slow responses may have made it fail: it is about neither errors nor data. */

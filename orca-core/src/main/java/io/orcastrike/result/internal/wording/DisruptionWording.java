@@ -2,17 +2,24 @@ package io.orcastrike.result.internal.wording;
 
 import static io.orcastrike.result.internal.wording.FaultWording.quote;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.DisruptionResult;
 import io.orcastrike.result.LedgerResult;
+import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Says what the disruptions of a run did, and how soon the service was back. */
 public record DisruptionWording(RunReport report) {
+  /** A leader that begins the code within this time is on time. */
+  private static final Duration ON_TIME = Duration.ofSeconds(1);
+
   /** Returns the first line of a pass, if it had a disruption. */
   Optional<String> ofPass() {
     List<DisruptionResult> all =
@@ -20,25 +27,33 @@ public record DisruptionWording(RunReport report) {
     if (all.isEmpty()) {
       return Optional.empty();
     }
-    String recovery =
-        all.size() == 1
-            ? recovery(all.getFirst(), "")
-            : "recovered in time from %s disruptions".formatted(all.size());
-    boolean keptWrites =
-        !report.ledgers().isEmpty()
-            && report.ledgers().stream().allMatch(DisruptionWording::lostNone);
-    return Optional.of(
-        "%s %s; %s%s"
-            .formatted(
-                report.info().plan(),
-                recovery,
-                failures(all)
-                    .orElse(
-                        report.measured().failed() == 0
-                                && all.stream().allMatch(each -> each.excused().failed() == 0)
-                            ? "no request failed"
-                            : "no request failed until then"),
-                keptWrites ? ", and no write was lost" : ""));
+    List<String> failures = new ExcusedFailures(report.disruptions()).clauses();
+    List<String> clauses = new ArrayList<>();
+    String lead = "recovered in time from %s disruptions; ".formatted(all.size());
+    if (all.stream().allMatch(it -> it.recoveryTime().equals(Optional.of(Duration.ZERO)))) {
+      String during = all.size() == 1 ? quote(all.getFirst().name()) : all.size() + " disruptions";
+      lead =
+          (failures.isEmpty() ? "stayed within its limits during %s; " : "kept up during %s, but ")
+              .formatted(during);
+    } else if (all.size() == 1) {
+      lead = recovered(all.getFirst(), "") + "; ";
+      recoveries()
+          .filter(it -> !isOfChecks(it)) // the failures name them
+          .flatMap(it -> untilRecovery(it).stream())
+          .forEach(clauses::add);
+    }
+    clauses.addAll(failures);
+    if (clauses.isEmpty()) {
+      clauses.add(
+          report.measured().failed() == 0
+              ? "no request failed"
+              : "no request failed in the excused period");
+    }
+    if (!report.ledgers().isEmpty()
+        && report.ledgers().stream().allMatch(DisruptionWording::lostNone)) {
+      clauses.add("no write was lost");
+    }
+    return Optional.of(report.info().plan() + " " + lead + join(clauses));
   }
 
   private static boolean lostNone(LedgerResult ledger) {
@@ -47,58 +62,161 @@ public record DisruptionWording(RunReport report) {
 
   /** Returns the first line of a run that broke the threshold on a recovery. */
   String ofFailure(ThresholdResult broken) {
-    return report.info().plan()
-        + " "
-        + recovery(of(broken), "only ")
-        + failures(List.of(of(broken))).map("; "::concat).orElse("");
+    DisruptionResult disruption = of(broken);
+    ExcusedFailures excused = new ExcusedFailures(List.of(disruption));
+    List<String> clauses = new ArrayList<>();
+    Optional<Duration> earlier = ThresholdResults.failingSince(broken);
+    if (earlier.isPresent()) {
+      FailedRequests.from(earlier.get(), report)
+          .filter(_ -> !broken.faults().isEmpty())
+          .ifPresent(it -> clauses.add(it.text(0)));
+    } else {
+      untilRecovery(broken).ifPresent(clauses::add);
+      excused.ofRequests().ifPresent(clauses::add);
+      if (clauses.isEmpty()) {
+        excused.besideRequests().forEach(it -> clauses.add(it + " in the excused period"));
+      }
+    }
+    return "%s %s%s"
+        .formatted(
+            report.info().plan(), failure(broken), clauses.isEmpty() ? "" : "; " + join(clauses));
   }
 
   /** Says in a few words that the service did not meet the threshold on a recovery. */
   String clause(ThresholdResult broken) {
-    return "the service " + recovery(of(broken), "only ");
+    return "the service " + failure(broken);
+  }
+
+  private String failure(ThresholdResult broken) {
+    DisruptionResult disruption = of(broken);
+    String name = quote(disruption.name());
+    Optional<Duration> earlier = ThresholdResults.failingSince(broken);
+    if (earlier.isPresent()) {
+      return "was %s from %s on, before %s began, so its recovery was not tested"
+          .formatted(
+              ThresholdResults.lastTrouble(broken)
+                  .flatMap(DisruptionWording::symptom)
+                  .orElse("failing"),
+              Period.clock(earlier.get()),
+              name);
+    }
+    return disruption.recoveryTime().isPresent()
+        ? recovered(disruption, "only ")
+        : "did not recover from %s within %s".formatted(name, Formats.duration(disruption.limit()));
+  }
+
+  private static String recovered(DisruptionResult disruption, String only) {
+    Duration time = disruption.recoveryTime().orElseThrow();
+    Duration least = disruption.minRecoveryTime().orElse(time);
+    boolean spansLimit = only.isEmpty() && time.compareTo(disruption.limit()) >= 0;
+    boolean isRange = time.minus(least).toSeconds() > (spansLimit ? 0 : 1);
+    return "recovered %s%s%s after %s began (limit%s %s)"
+        .formatted(
+            only,
+            isRange ? "between %s and ".formatted(Formats.duration(least)) : "",
+            Formats.duration(time),
+            quote(disruption.name()),
+            !only.isEmpty() && time.equals(disruption.limit()) ? " below" : "",
+            Formats.duration(disruption.limit()));
+  }
+
+  private static boolean isOfChecks(ThresholdResult recovery) {
+    return ThresholdResults.lastTrouble(recovery)
+        .filter(it -> it.broken() == Threshold.Kind.CHECK_RATE)
+        .isPresent();
+  }
+
+  /** Says what was wrong with a service that did answer. */
+  private static Optional<String> untilRecovery(ThresholdResult recovery) {
+    return ThresholdResults.lastTrouble(recovery)
+        .flatMap(DisruptionWording::symptom)
+        .map(
+            (recovery.observed().isPresent() ? "until then it was %s" : "it was answering, but %s")
+                ::formatted);
+  }
+
+  /** Returns what was wrong with a service, such as {@code too slow}; empty for errors. */
+  static Optional<String> symptom(Remark.LastTrouble trouble) {
+    return switch (trouble.broken()) {
+      case ERROR_RATE -> Optional.empty();
+      case LATENCY, DROPPED, STALLED_TIME -> Optional.of("too slow");
+      case CHECK_RATE -> Optional.of("failing the check " + quote(trouble.subject()));
+      default ->
+          Optional.of(
+              trouble.subject().isEmpty()
+                  ? "beyond a limit"
+                  : "beyond the limit on " + quote(trouble.subject()));
+    };
+  }
+
+  /**
+   * Why a recovery could not be judged.
+   *
+   * @param reason completes the first line
+   * @param advice the next step
+   */
+  record Doubt(String reason, String advice) {}
+
+  /** Returns the first doubt about a recovery that is not due to missing data. */
+  Optional<Doubt> doubt() {
+    return recoveries()
+        .flatMap(each -> each.remark().flatMap(it -> doubt(of(each), it)).stream())
+        .findFirst();
+  }
+
+  private static Optional<Doubt> doubt(DisruptionResult disruption, Remark remark) {
+    String name = quote(disruption.name());
+    return Optional.ofNullable(
+        switch (remark) {
+          case Remark.CodeOverran _ -> overrun(disruption);
+          case Remark.RecoveredBetween _ ->
+              new Doubt(
+                  "it " + recovered(disruption, ""),
+                  "use more users, or shorter pauses, so that requests are sent every second");
+          case Remark.NotMeasured _ ->
+              new Doubt(
+                  "no request showed in time that it was back after " + name,
+                  "use more users, or let the load run until each request that failed has been"
+                      + " made again");
+          case Remark.NotBegun _ ->
+              new Doubt("the load ended before " + name, "let the load run longer");
+          default -> null;
+        });
+  }
+
+  private static Doubt overrun(DisruptionResult disruption) {
+    Duration ended = disruption.endedAt().orElseThrow();
+    Duration late = lateness(disruption);
+    String overran =
+        "the code of %s still ran at its limit of %s"
+            .formatted(quote(disruption.name()), Formats.duration(disruption.limit()));
+    return ended.minus(late).compareTo(disruption.excusedUntil()) <= 0
+        ? new Doubt(
+            "%s, because Orca began it %s late".formatted(overran, Formats.time(late)),
+            "keep the leader's machine awake and idle, and run the test again")
+        : new Doubt(
+            overran,
+            "raise the limit above the %s that the code took, or let the code return sooner"
+                .formatted(Formats.time(ended.minus(disruption.start()))));
+  }
+
+  private static Duration lateness(DisruptionResult disruption) {
+    return disruption.begunAt().orElse(disruption.start()).minus(disruption.start());
   }
 
   private DisruptionResult of(ThresholdResult recovery) {
-    return report.disruptions().stream()
-        .filter(each -> recovery.subject().equals(Optional.of(each.name())))
-        .findFirst()
-        .orElseThrow();
+    return ThresholdResults.disruption(recovery, report).orElseThrow();
   }
 
-  private static String recovery(DisruptionResult disruption, String only) {
-    String name = quote(disruption.name());
-    String limit = Formats.duration(disruption.limit());
-    Duration time = disruption.recoveryTime().orElse(null);
-    if (time == null) {
-      return "did not recover from %s within %s".formatted(name, limit);
-    }
-    Duration least = disruption.minRecoveryTime().orElse(time);
-    String between =
-        time.minus(least).toSeconds() > 1
-            ? "between %s and ".formatted(Formats.duration(least))
-            : "";
-    return time.isZero()
-        ? "stayed within its limits during " + name
-        : "recovered %s%s after %s began (limit%s %s)"
-            .formatted(
-                only,
-                between + Formats.duration(time),
-                name,
-                !only.isEmpty() && time.equals(disruption.limit()) ? " below" : "",
-                limit);
+  private Stream<ThresholdResult> recoveries() {
+    return report.thresholds().stream().filter(each -> each.kind() == Threshold.Kind.RECOVERY);
   }
 
-  private static Optional<String> failures(List<DisruptionResult> disruptions) {
-    List<DisruptionResult> failed =
-        disruptions.stream().filter(each -> each.failedRequests() > 0).toList();
-    return failed.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new FailedRequests(
-                    failed.stream().mapToLong(DisruptionResult::failedRequests).sum(),
-                    failed.getFirst().failedFrom().orElseThrow(),
-                    failed.getLast().failedUntil().orElseThrow())
-                .text());
+  private static String join(List<String> clauses) {
+    int last = clauses.size() - 1;
+    return last == 0
+        ? clauses.getFirst()
+        : String.join(", ", clauses.subList(0, last)) + ", and " + clauses.getLast();
   }
 
   /** Returns a line for each disruption that began, for the description of the load. */
@@ -120,20 +238,26 @@ public record DisruptionWording(RunReport report) {
 
   private String line(DisruptionResult disruption) {
     String name = quote(disruption.name());
-    String after =
-        disruption.endedAt().map(it -> Formats.time(it.minus(disruption.start()))).orElse("");
-    String began = "%s at %s".formatted(name, Period.clock(disruption.start()));
-    String excused =
-        "; excused until "
-            + (report.elapsed().compareTo(disruption.excusedUntil()) < 0
-                ? "the end"
-                : Period.clock(disruption.excusedUntil()));
+    Duration late = lateness(disruption);
+    String began =
+        "%s at %s%s, with an excused period until %s"
+            .formatted(
+                name,
+                Period.clock(disruption.start()),
+                late.compareTo(ON_TIME) < 0 ? "" : " (begun %s late)".formatted(Formats.time(late)),
+                report.elapsed().compareTo(disruption.excusedUntil()) < 0
+                    ? "the end"
+                    : Period.clock(disruption.excusedUntil()));
+    Duration ended = disruption.endedAt().orElse(Duration.ZERO);
     return switch (disruption.state()) {
       case SKIPPED -> "without the disruption %s, which this run skips".formatted(name);
-      case NOT_BEGUN -> "without the disruption %s, which had not begun".formatted(name);
-      case UNFINISHED -> began + ", whose code is unfinished" + excused;
-      case RETURNED -> began + ", whose code returned after " + after + excused;
-      case THREW -> began + ", whose code threw after " + after + excused;
+      case NOT_BEGUN -> "without the disruption %s, which did not begin".formatted(name);
+      case UNFINISHED -> began + "; its code is unfinished";
+      case RETURNED ->
+          ended.compareTo(disruption.excusedUntil()) > 0
+              ? began + "; its code ran until " + Period.clock(ended)
+              : began;
+      case THREW -> began + "; its code threw at " + Period.clock(ended);
     };
   }
 }

@@ -39,10 +39,23 @@ public record FailedRequests(long count, Duration from, Duration until) {
                 Duration.ofSeconds(failing.getLast().toSecond())));
   }
 
-  /** Returns a clause such as {@code 78 requests failed from 00:30 to 00:44}. */
-  public String text() {
-    return "%s failed from %s to %s"
-        .formatted(Formats.plural(count, "request"), Period.clock(from), Period.clock(until));
+  /** Returns the requests that failed from a time of a run on, in excused periods too. */
+  static Optional<FailedRequests> from(Duration time, RunReport report) {
+    return in(report.timeline().stream().filter(it -> it.toSecond() > time.toSeconds()).toList());
+  }
+
+  /**
+   * Returns a clause such as {@code 78 requests failed from 00:30 to 00:44}.
+   *
+   * @param others how many more failed at other times
+   */
+  public String text(long others) {
+    return "%s failed from %s to %s%s"
+        .formatted(
+            Formats.plural(count, "request"),
+            Period.clock(from),
+            Period.clock(until),
+            others > 0 ? " (and %s at other times)".formatted(Formats.count(others)) : "");
   }
 
   /**
@@ -68,18 +81,13 @@ public record FailedRequests(long count, Duration from, Duration until) {
         .or(() -> in(load).filter(any -> areLeftOut))
         // The timeline also has the requests of the warm-up that ended after it.
         .map(it -> new FailedRequests(Math.min(it.count, failed), it.from, it.until))
-        .map(
-            it ->
-                it.text()
-                    + (it.count < failed
-                        ? " (and %s at other times)".formatted(Formats.count(failed - it.count))
-                        : "")
-                    + (recovered ? ", and then it recovered" : ""));
+        .map(it -> it.text(failed - it.count) + (recovered ? ", and then it recovered" : ""));
   }
 
   /** Only a threshold that judges a part of the run can show fewer errors than the run had. */
   private static boolean leavesOutFailures(ThresholdResult result, RunReport report) {
     return result.kind() == Threshold.Kind.ERROR_RATE
+        && result.during().isEmpty()
         && result.observed().orElse(1)
             < ThresholdResults.select(result, report.measured()).errorRate().orElse(0);
   }

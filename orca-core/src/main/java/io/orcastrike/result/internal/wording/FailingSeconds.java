@@ -1,6 +1,5 @@
 package io.orcastrike.result.internal.wording;
 
-import io.orcastrike.api.Threshold;
 import io.orcastrike.result.DisruptionResult;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorGroup.Span;
@@ -29,14 +28,20 @@ record FailingSeconds(long from, long to, List<ExcusedPeriods.Span> excused) {
     return new FailingSeconds(0, END, ExcusedPeriods.of(report).spans());
   }
 
+  /** Returns the excused period of a disruption. */
+  static FailingSeconds of(DisruptionResult disruption) {
+    return since(disruption.start(), disruption);
+  }
+
+  private static FailingSeconds since(Duration from, DisruptionResult disruption) {
+    return new FailingSeconds(from.toSeconds(), disruption.excusedUntil().toSeconds(), List.of());
+  }
+
   static FailingSeconds of(RunReport report, ThresholdResult result) {
-    if (result.kind() == Threshold.Kind.RECOVERY) {
-      for (DisruptionResult each : report.disruptions()) {
-        if (result.subject().equals(Optional.of(each.name()))) {
-          return new FailingSeconds(
-              each.start().toSeconds(), each.excusedUntil().toSeconds(), List.of());
-        }
-      }
+    Optional<DisruptionResult> disruption = ThresholdResults.disruption(result, report);
+    if (disruption.isPresent()) {
+      Duration from = ThresholdResults.failingSince(result).orElse(disruption.get().start());
+      return since(from, disruption.get());
     }
     FailingSeconds all = all(report);
     return result.period().map(all::within).orElse(all);
@@ -75,12 +80,7 @@ record FailingSeconds(long from, long to, List<ExcusedPeriods.Span> excused) {
   /** Returns the first second, from the start of these on, with a judged error of a group. */
   Optional<Duration> first(ErrorGroup error) {
     for (Span span : spans(error)) {
-      long second = Math.max(from, span.fromSecond());
-      for (ExcusedPeriods.Span each : excused) {
-        if (second >= each.from()) {
-          second = Math.max(second, each.until());
-        }
-      }
+      long second = new ExcusedPeriods(excused).firstOutside(Math.max(from, span.fromSecond()));
       if (second < span.toSecond()) {
         return Optional.of(Duration.ofSeconds(second));
       }

@@ -6,6 +6,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Load;
+import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.wording.Breach.Topic;
@@ -49,7 +50,7 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
     if (Breach.isRecovery(first.result())) { // its errors and its slowness are one outage
       return new DisruptionWording(report).ofFailure(first.result())
           + breaches.failed().stream()
-              .filter(each -> each.topic() == Topic.DATA)
+              .filter(each -> each.topic() == Topic.DATA && !isOfSameTrouble(each, first))
               .findFirst()
               .map(it -> ", and " + it.clause())
               .orElse("");
@@ -63,6 +64,14 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
                     ? ", but no request failed"
                     : "");
     return lead(situation, when(first)) + ": " + first.clause() + rest;
+  }
+
+  private static boolean isOfSameTrouble(Breach other, Breach recovery) {
+    return Breach.isRecovery(other.result())
+        || (other.result().kind() == Threshold.Kind.CHECK_RATE
+            && ThresholdResults.lastTrouble(recovery.result())
+                .map(Remark.LastTrouble::subject)
+                .equals(other.result().subject()));
   }
 
   private Situation situation(Breach first) {
@@ -163,8 +172,15 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
     };
   }
 
-  /** Returns the load, and the period unless that was the whole run. */
+  /**
+   * Returns the load, and the period unless that was the whole run. The clause of a fault does not
+   * name its threshold's disruption, so this does.
+   */
   private String when(Breach first) {
+    Optional<String> during = first.result().during().filter(_ -> first.fault().isPresent());
+    if (during.isPresent()) {
+      return "during " + quote(during.get());
+    }
     return first
         .period()
         .filter(it -> !it.isWholeRun())

@@ -86,7 +86,10 @@ public record Failures(RunReport report) {
   }
 
   private boolean lostNoConnection() {
-    return report.connections().stream().allMatch(each -> each.lost() == 0);
+    return Stream.concat(
+            report.connections().stream(),
+            report.disruptions().stream().flatMap(each -> each.excusedConnections().stream()))
+        .allMatch(each -> each.lost() == 0);
   }
 
   /** Tells whether the test made a user leave. */
@@ -117,7 +120,7 @@ public record Failures(RunReport report) {
     return breach.hasFailed(Breach.Topic.ERRORS)
         && (fault instanceof Fault.IterationsFailed
             || (fault instanceof Fault.StepFailed it && isGroup(it.place().step())))
-        && report.measured().requests().stream().allMatch(each -> each.failed() == 0)
+        && breach.judged().requests().stream().allMatch(each -> each.failed() == 0)
         && lostNoConnection();
   }
 
@@ -129,6 +132,12 @@ public record Failures(RunReport report) {
   public Stream<ErrorGroup> measured() {
     FailingSeconds seconds = FailingSeconds.all(report);
     return afterWarmUp().filter(each -> seconds.excused().isEmpty() || seconds.judges(each));
+  }
+
+  /** Returns the errors that occurred in excused periods, if only in part. */
+  public Stream<ErrorGroup> excused() {
+    List<FailingSeconds> periods = report.disruptions().stream().map(FailingSeconds::of).toList();
+    return afterWarmUp().filter(error -> periods.stream().anyMatch(it -> it.count(error) > 0));
   }
 
   private Stream<ErrorGroup> afterWarmUp() {
@@ -157,8 +166,10 @@ public record Failures(RunReport report) {
 
   /** Returns the errors of the steps that some faults are about, the most frequent first. */
   Stream<ErrorGroup> behind(List<Fault> faults) {
-    boolean isLate = ThresholdResults.breaches(report).anyMatch(Breach::isRecovery);
-    return (isLate ? afterWarmUp() : measured()).filter(error -> isBehind(error, faults));
+    boolean judgesExcused =
+        ThresholdResults.breaches(report)
+            .anyMatch(it -> Breach.isRecovery(it) || it.during().isPresent());
+    return (judgesExcused ? afterWarmUp() : measured()).filter(error -> isBehind(error, faults));
   }
 
   static boolean isBehind(ErrorGroup error, List<Fault> faults) {

@@ -35,7 +35,8 @@ public final class MetricWords {
 
   private static String period(Threshold threshold) {
     return (threshold.from().isZero() ? "" : " from " + Formats.clock(threshold.from().toSeconds()))
-        + threshold.until().map(time -> " until " + Formats.clock(time.toSeconds())).orElse("");
+        + threshold.until().map(time -> " until " + Formats.clock(time.toSeconds())).orElse("")
+        + threshold.during().map(name -> " during " + quote(name)).orElse("");
   }
 
   /** Returns the words that leave some steps out of a metric, with a space before them. */

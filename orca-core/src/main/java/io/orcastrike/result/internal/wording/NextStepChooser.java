@@ -91,7 +91,12 @@ public final class NextStepChooser {
           join(
               symptoms.trust().remedy(),
               againstMeasuredCause().map(this::withProbes).orElseGet(this::probeUndecided));
-      case INCONCLUSIVE, NOT_COMPLETED -> adviceOfReasons();
+      case INCONCLUSIVE ->
+          new DisruptionWording(report)
+              .doubt()
+              .map(it -> say(it.advice()))
+              .orElseGet(this::adviceOfReasons);
+      case NOT_COMPLETED -> adviceOfReasons();
       case USAGE, NOT_PREPARED -> steps.checkTest();
       case NO_QUORUM -> say("start enough drones that accept this test, on the same server");
       case INTERRUPTED, TERMINATED -> steps.runAgain("run the test to its end");
@@ -153,6 +158,7 @@ public final class NextStepChooser {
     Kind kind = wrong.result().kind();
     boolean isInLog =
         kind == Kind.CHECK_RATE
+            || (kind == Kind.RECOVERY && !symptoms.isSlow())
             || (wrong.topic() == Topic.ERRORS
                 && (symptoms.timedOut() || !failures.blameNeither(wrong)));
     List<Line> log = steps.readLog(since(wrong));
@@ -196,7 +202,7 @@ public final class NextStepChooser {
   private Optional<List<Line>> oneIteration(Breach breach, Optional<ErrorGroup> error) {
     if (breach.result().kind() == Kind.CHECK_RATE) {
       return row(
-          breach.result().observed().orElse(1) == 0,
+          breach.result().observed().orElse(1) == 0 && breach.result().during().isEmpty(),
           steps.once("see whether it fails without load too"));
     }
     return error.filter(failures::isRepeatable).flatMap(this::repeat);

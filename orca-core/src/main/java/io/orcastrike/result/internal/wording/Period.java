@@ -80,7 +80,12 @@ public record Period(
       return Optional.empty();
     }
     Duration slack = Collections.min(List.of(SLACK, failed.until().orElse(end).minus(from)));
-    boolean namesItsStart = result.kind() == Threshold.Kind.REDIRECTED && from.isPositive();
+    boolean isInHeadline =
+        result.kind() == Threshold.Kind.REDIRECTED
+            || result.during().isPresent()
+            || report.thresholds().stream()
+                .anyMatch(it -> ThresholdResults.failingSince(it).isPresent());
+    boolean namesItsStart = isInHeadline && from.isPositive();
     return Optional.of(
         new Period(
             namesItsStart || !beganAtStart(report, result, from, slack)

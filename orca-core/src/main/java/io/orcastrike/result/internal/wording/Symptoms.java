@@ -132,7 +132,7 @@ public record Symptoms(
         || report.workloads().values().stream().anyMatch(it -> it.plannedUsers().isPresent())) {
       return false;
     }
-    Stats judged = ThresholdResults.select(result, report.measured());
+    Stats judged = ThresholdResults.select(result, ThresholdResults.judged(result, report));
     double sent = judged.count() / Durations.seconds(judged.loadTime());
     return sent <= result.bound()
         && Math.abs(result.observed().orElse(0) - sent) < RATE_TOLERANCE * sent;

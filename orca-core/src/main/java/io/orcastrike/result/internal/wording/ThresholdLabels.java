@@ -3,6 +3,7 @@ package io.orcastrike.result.internal.wording;
 import io.orcastrike.api.Rate;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.Remark;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import java.time.Duration;
@@ -99,13 +100,32 @@ public record ThresholdLabels(ThresholdResult result) {
 
   /** Returns the observed value, or why there is none. */
   public String observed() {
+    if (ThresholdResults.failingSince(result).isPresent()) {
+      return "not tested";
+    }
     if (result.observed().isPresent()) {
-      return value(result.observed().getAsDouble());
+      return earliestRecovery().map(it -> value(it) + " to ").orElse("")
+          + value(result.observed().getAsDouble());
     }
     if (Breach.isRecovery(result)) {
-      return "not back";
+      return ThresholdResults.lastTrouble(result)
+          .map(it -> Breach.Topic.of(it.broken()))
+          .filter(topic -> topic != Breach.Topic.ERRORS)
+          .map(topic -> topic == Breach.Topic.SPEED ? "answering, but too slow" : "still wrong")
+          .orElse("not back");
     }
     return result.state() == State.NO_DATA ? "no data" : "unknown";
+  }
+
+  /** Returns the shortest time that a recovery may have taken, if that would have passed. */
+  private Optional<Double> earliestRecovery() {
+    if (result.remark().orElse(null) instanceof Remark.RecoveredBetween(Duration earliest)) {
+      return Optional.of((double) earliest.toMillis());
+    }
+    return result.bestCase().stream()
+        .filter(_ -> result.kind() == Threshold.Kind.RECOVERY)
+        .boxed()
+        .findAny();
   }
 
   /**

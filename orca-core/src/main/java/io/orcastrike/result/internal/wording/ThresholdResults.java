@@ -2,12 +2,16 @@ package io.orcastrike.result.internal.wording;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.LeakNames;
+import io.orcastrike.result.DisruptionResult;
+import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
+import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -34,7 +38,7 @@ public final class ThresholdResults {
   public static Stream<ThresholdResult> breaches(RunReport run) {
     return run.faults(Fault.ThresholdNotPassed.class).stream()
         .map(Fault.ThresholdNotPassed::threshold)
-        .filter(each -> run.verdict() != Verdict.INVALID || !isOfTimeouts(each, run.measured()));
+        .filter(each -> run.verdict() != Verdict.INVALID || !isOfTimeouts(each, run));
   }
 
   /** Tells whether a threshold is among the {@link #breaches} of a run. */
@@ -54,9 +58,47 @@ public final class ThresholdResults {
         && result.subject().equals(Optional.of(LeakNames.CHECK));
   }
 
-  private static boolean isOfTimeouts(ThresholdResult result, Stats run) {
+  private static boolean isOfTimeouts(ThresholdResult result, RunReport run) {
     return result.kind() == Threshold.Kind.ERROR_RATE
-        && Failures.mostlyTimedOut(requests(result, run));
+        && Failures.mostlyTimedOut(requests(result, judged(result, run)));
+  }
+
+  /** Returns the disruption whose recovery or whose excused period a threshold judges. */
+  public static Optional<DisruptionResult> disruption(ThresholdResult result, RunReport run) {
+    Optional<String> name =
+        result.kind() == Threshold.Kind.RECOVERY ? result.subject() : result.during();
+    return run.disruptions().stream().filter(it -> name.equals(Optional.of(it.name()))).findFirst();
+  }
+
+  /** Returns what the service got wrong last, for a threshold on a recovery. */
+  static Optional<Remark.LastTrouble> lastTrouble(ThresholdResult recovery) {
+    return recovery.remark().orElse(null) instanceof Remark.LastTrouble it
+        ? Optional.of(it)
+        : Optional.empty();
+  }
+
+  /** Returns since when a service failed, if that was before its disruption. */
+  static Optional<Duration> failingSince(ThresholdResult recovery) {
+    return lastTrouble(recovery)
+        .filter(Remark.LastTrouble::beganEarlier)
+        .flatMap(_ -> recovery.period())
+        .map(FailurePeriod::from);
+  }
+
+  /** Returns the figures of the time that a threshold judges: the run, or an excused period. */
+  static Stats judged(ThresholdResult result, RunReport run) {
+    return disruption(result, run)
+        .filter(_ -> result.during().isPresent())
+        .map(DisruptionResult::excused)
+        .orElse(run.measured());
+  }
+
+  /** Tells whether a threshold leaves out the excused periods. */
+  public static boolean ignoresExcused(ThresholdResult result) {
+    return switch (result.kind()) {
+      case RECOVERY, LEDGER, FINAL_CHECK -> false;
+      default -> result.during().isEmpty() && !isOfLeaks(result);
+    };
   }
 
   /** Returns the earlier result of a threshold that passed then, and fails now. */

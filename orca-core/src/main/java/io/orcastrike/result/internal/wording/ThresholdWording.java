@@ -104,9 +104,7 @@ public final class ThresholdWording {
           switch (kind) {
             case SLOWDOWN -> "no step succeeded often enough to compare its times";
             case INTERRUPTED -> "no iteration has ended";
-            case RECOVERY ->
-                "no request showed in time that the service was back; use more users, or let the"
-                    + " load run until each request that failed has been made again";
+            case RECOVERY -> "no request showed in time that the service was back";
             case TARGET -> "no probe recorded this metric";
             case COST ->
                 "this cost was not measured; check its name, the probes and any"
@@ -152,6 +150,14 @@ public final class ThresholdWording {
       case Remark.WorstSeries it -> "in " + it.name() + " of " + it.source();
       case Remark.Writes it -> writes(it);
       case Remark.Quoted it -> it.message();
+      case Remark.LastTrouble it ->
+          it.beganEarlier()
+              ? "the service was failing before the disruption"
+              : DisruptionWording.symptom(it).map("the service was "::concat).orElse("");
+      case Remark.RecoveredBetween _ -> "too few requests were sent to tell whether it was in time";
+      case Remark.CodeOverran _ ->
+          "the recovery is not proven, since code that still runs can disturb the service again";
+      case Remark.NotBegun _ -> "the disruption did not begin";
     };
   }
 

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.load;
 
 import static io.orcastrike.api.LoadProfile.users;
+import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.recovery;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,6 +23,7 @@ class RunPlanDisruptionsTest {
             .scenario("browse", it -> {})
             .disrupt("restart", ofSeconds(start), () -> {})
             .threshold(recovery("restart").below(ofSeconds(20)))
+            .threshold(errorRate().atMost(0).during("restart"))
             .build();
     return RunPlan.of(plan, overrides, RunPlanDisruptionsTest.class.getClassLoader());
   }
@@ -33,7 +35,7 @@ class RunPlanDisruptionsTest {
   private static void assertSkips(RunPlan run) {
     assertThat(run.disruptions()).isEmpty();
     assertThat(run.excused().spans()).isEmpty();
-    assertThat(run.plan().thresholds()).isEmpty();
+    assertThat(run.thresholds()).isEmpty();
   }
 
   @Test
@@ -50,7 +52,9 @@ class RunPlanDisruptionsTest {
 
   @Test
   void aPartOfThePlanKeepsThemIfItLastsLongEnough() {
-    assertThat(run(10, overrides(Optional.empty(), "long")).disruptions()).hasSize(1);
+    assertThat(run(10, overrides(Optional.empty(), "long")))
+        .satisfies(run -> assertThat(run.disruptions()).hasSize(1))
+        .satisfies(run -> assertThat(run.thresholds()).hasSize(2));
     assertSkips(run(10, overrides(Optional.empty(), "short")));
   }
 

@@ -124,18 +124,32 @@ class MetricsRecorderTest {
   @Test
   void countsChecks() {
 
-    scenario.check("c", true, false);
-    scenario.check("c", false, false);
-    scenario.check("c", false, true);
+    scenario.check("c", 0, true, false);
+    scenario.check("c", 0, false, false);
+    scenario.check("c", 0, false, true);
 
     assertThat(cut(1).checks()).containsExactly(new CheckResult("a", "c", 1, 2, 1));
     assertThat(cut(2).checks()).isEmpty();
   }
 
   @Test
+  void keepsChecksAndCountsOfALaterSecondForItsSnapshot() {
+    long later = T0 + 1_020_000_000L;
+    scenario.check("c", later, false, false);
+    recorder.count("stale", later, 1);
+
+    assertThat(cut(1))
+        .returns(List.of(), MetricsSnapshot::checks)
+        .returns(List.of(), MetricsSnapshot::counters);
+    assertThat(cut(2))
+        .returns(List.of(new CheckResult("a", "c", 0, 1, 0)), MetricsSnapshot::checks)
+        .returns(List.of(new MetricsSnapshot.Counter("stale", 1)), MetricsSnapshot::counters);
+  }
+
+  @Test
   void sumsCounters() {
-    recorder.count("bytes", 5);
-    recorder.count("bytes", 6);
+    recorder.count("bytes", 0, 5);
+    recorder.count("bytes", 0, 6);
 
     assertThat(cut(1).counters()).containsExactly(new MetricsSnapshot.Counter("bytes", 11));
     assertThat(cut(2).counters()).isEmpty();
@@ -147,7 +161,7 @@ class MetricsRecorderTest {
         new MetricsRecorder(T0, Set.of(), text -> text.replaceAll("s3cret.", "***"));
     for (String name : List.of("key s3cret1", "key s3cret2")) {
       group(scenarioOf(masking), name);
-      masking.count(name, 1);
+      masking.count(name, 0, 1);
     }
 
     MetricsSnapshot snapshot = masking.cutAll(1, DroneHealthData.UNKNOWN);
@@ -162,7 +176,7 @@ class MetricsRecorderTest {
   void keepsNameOfThresholdThatMatchesSecretByChance() {
     MetricsRecorder masking =
         new MetricsRecorder(T0, Set.of("admin logins"), text -> text.replace("admin", "***"));
-    masking.count("admin logins", 1);
+    masking.count("admin logins", 0, 1);
 
     assertThat(masking.cutAll(1, DroneHealthData.UNKNOWN).counters())
         .containsExactly(new MetricsSnapshot.Counter("admin logins", 1));
@@ -219,8 +233,8 @@ class MetricsRecorderTest {
     for (int i = 0; i < 1_000_000; i++) {
       group(scenario, "step " + i);
       if (i % 100 == 0) {
-        scenario.check("check " + i, true, false);
-        recorder.count("counter " + i, 1);
+        scenario.check("check " + i, 0, true, false);
+        recorder.count("counter " + i, 0, 1);
         recorder.value("value " + i, at(0), 1, false);
       }
     }
@@ -244,9 +258,9 @@ class MetricsRecorderTest {
     MetricsRecorder masking =
         new MetricsRecorder(0, Set.of(), text -> text.replace("hunter2", "***"));
     for (int i = 0; i < MetricLimits.MAX_NAMES; i++) {
-      masking.count("counter " + i, 1);
+      masking.count("counter " + i, 0, 1);
     }
-    masking.count("login hunter2", 1);
+    masking.count("login hunter2", 0, 1);
 
     assertThat(masking.cutAll(1, DroneHealthData.UNKNOWN).drone().mergedNames())
         .containsExactly("login ***");

@@ -60,16 +60,18 @@ class RecoveriesTest {
       return script(outage, limit, late, isHeldBack).report();
     }
 
+    Plan plan(int limit) {
+      return Plan.named("plan")
+          .load("load", arrivalRate(perSecond(rate)).hold(ofSeconds(70)))
+          .scenario("a", it -> {})
+          .threshold(errorRate().below(0.02))
+          .disrupt("restart", ofSeconds(START), () -> {})
+          .threshold(recovery("restart").below(ofSeconds(limit)))
+          .build();
+    }
+
     ScriptedRun script(int outage, int limit, Duration late, IntPredicate isHeldBack) {
-      Plan plan =
-          Plan.named("plan")
-              .load("load", arrivalRate(perSecond(rate)).hold(ofSeconds(70)))
-              .scenario("a", it -> {})
-              .threshold(errorRate().below(0.02))
-              .disrupt("restart", ofSeconds(START), () -> {})
-              .threshold(recovery("restart").below(ofSeconds(limit)))
-              .build();
-      ScriptedRun run = new ScriptedRun(plan, 1);
+      ScriptedRun run = new ScriptedRun(plan(limit), 1);
       for (State state : List.of(State.UNFINISHED, State.RETURNED)) {
         run.results().add(new DisruptionEvent("restart", state, late.plusSeconds(START), ""));
       }
@@ -146,8 +148,35 @@ class RecoveriesTest {
   }
 
   @Test
-  void codeThatOverrunsItsLimitDoesNotBlameTheService() {
-    RunReport report = overrun(new Service(0, 10, 1, 0));
+  void codeThatWaitsForASlowServiceFailsTheRunWithTheMeasuredTime() {
+    RunReport report = endingAt(new Service(0, 10, 1, 0), 25, State.RETURNED, 55).report();
+
+    assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(report.loadAnswer().headline()).startsWith("plan recovered only 25 s after");
+  }
+
+  @Test
+  void codeThatOverrunsAlthoughTheServiceIsBackOrUntroubledIsInconclusive() {
+    for (int outage : List.of(0, 3)) {
+      RunReport report = endingAt(new Service(0, 10, 1, 0), outage, State.RETURNED, 55).report();
+
+      assertThat(report.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+      assertThat(report.loadAnswer().headline())
+          .isEqualTo("no result for plan: the code of \"restart\" still ran at its limit of 20 s");
+    }
+  }
+
+  @Test
+  void saysThatALateStartExplainsAnOverrun() {
+    ScriptedRun run = new Service(0, 10, 1, 0).script(0, 20, ofSeconds(4), _ -> false);
+    run.results().add(new DisruptionEvent("restart", State.RETURNED, ofSeconds(52), ""));
+
+    assertThat(run.report().loadAnswer().headline()).endsWith("because Orca began it 4 s late");
+  }
+
+  @Test
+  void codeThatNeverReturnsDoesNotBlameTheService() {
+    RunReport report = neverReturning(new Service(0, 10, 1, 0));
 
     assertThat(report.thresholds())
         .map(ThresholdResult::state)
@@ -157,15 +186,39 @@ class RecoveriesTest {
   }
 
   @Test
-  void codeThatOverrunsItsLimitDoesNotExcuseEarlierFailures() {
-    assertThat(overrun(new Service(0, 10, 1, 0.5)).thresholds().get(1).state())
+  void codeThatNeverReturnsDoesNotExcuseEarlierFailures() {
+    assertThat(neverReturning(new Service(0, 10, 1, 0.5)).thresholds().get(1).state())
         .isEqualTo(ThresholdResult.State.FAILED);
   }
 
-  private static RunReport overrun(Service service) {
-    ScriptedRun run = service.script(25, 20, Duration.ZERO, second -> false);
-    run.results().add(new DisruptionEvent("restart", State.RETURNED, ofSeconds(55), ""));
-    return run.report(end -> end.ending(Optional.of(StopReason.disruptionFailed("too slow"))));
+  private static RunReport neverReturning(Service service) {
+    return endingAt(service, 25, State.UNFINISHED, START)
+        .report(end -> end.ending(Optional.of(StopReason.disruptionFailed("too slow"))));
+  }
+
+  private static ScriptedRun endingAt(Service service, int outage, State state, int second) {
+    ScriptedRun run = service.script(outage, 20, Duration.ZERO, _ -> false);
+    run.results().add(new DisruptionEvent("restart", state, ofSeconds(second), ""));
+    return run;
+  }
+
+  @Test
+  void countsEachRequestOnceIfOneDroneReportsSeveralSecondsAcrossTheStart() {
+    ScriptedRun run = new ScriptedRun(new Service(0, 10, 1, 0).plan(20), 2);
+    run.results().add(new DisruptionEvent("restart", State.UNFINISHED, ofSeconds(START), ""));
+    for (int second = 0; second < 70; second++) {
+      run.add(0, Service.add(Slices.of(second, second + 1), SUCCEEDED, 5));
+      if (second < START - 3 || second > START) {
+        run.add(1, Service.add(Slices.of(second, second + 1), SUCCEEDED, 5));
+      } else if (second == START) {
+        run.add(1, Service.add(Slices.of(START - 3, START + 1), SUCCEEDED, 20));
+      }
+    }
+
+    RunReport report = run.report();
+
+    assertThat(report.measured().count() + report.disruptions().getFirst().excused().count())
+        .isEqualTo(700);
   }
 
   @Test
@@ -205,7 +258,7 @@ class RecoveriesTest {
                 .ofBegun())
         .singleElement()
         .asString()
-        .endsWith("excused until the end");
+        .endsWith("excused period until the end");
   }
 
   @Test
@@ -214,5 +267,7 @@ class RecoveriesTest {
 
     assertThat(report.thresholds().getFirst().state()).isEqualTo(ThresholdResult.State.UNDECIDED);
     assertThat(report.thresholds().getFirst().bestCaseTime()).hasValue(ofSeconds(18));
+    assertThat(report.thresholds().getFirst().observedText()).isEqualTo("18 s to 21 s");
+    assertThat(report.verdict()).isEqualTo(Verdict.INVALID);
   }
 }

@@ -195,6 +195,18 @@ class EarlierReleasesTest {
     assertThat(report.checks()).singleElement().matches(check -> check.passed() > 0);
   }
 
+  @Test
+  void recoversAPlanThatANewRunWouldRefuse() throws IOException {
+    unpack(Path.of("src/test/releases/2a080b5dc-disruption.zip"));
+
+    assertThat(orca(0, "report", "stopped")).contains("partial result");
+
+    RunReport report = ResultJson.read(result("stopped")).report();
+    assertThat(report.disruptions().getFirst().excused().failed()).isEqualTo(20);
+    assertThat(report.thresholds())
+        .anyMatch(each -> each.expression().endsWith("from 2 s until 8 s"));
+  }
+
   @ParameterizedTest
   @MethodSource("journals")
   void readsEveryInterval(Path archive) throws IOException {

@@ -7,10 +7,13 @@ import io.orcastrike.report.internal.table.Cell;
 import io.orcastrike.report.internal.table.CheckCount;
 import io.orcastrike.report.internal.table.Column;
 import io.orcastrike.report.internal.table.Table;
+import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.ErrorKey;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.StatsData;
+import io.orcastrike.result.internal.wording.ExcusedFailures;
 import io.orcastrike.result.internal.wording.Failures;
 import io.orcastrike.result.internal.wording.FaultWording;
 import io.orcastrike.result.internal.wording.RequestTotals;
@@ -23,8 +26,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The table of the requests and checks that failed, the most frequent first. */
-record FailureFigures(RunReport report) {
+/**
+ * The table of the requests and checks that failed, the most frequent first.
+ *
+ * @param all the figures of the run, or of its excused periods
+ * @param errors those that occurred in that time, with the counts of the whole run
+ */
+record FailureFigures(Stats all, List<ErrorGroup> errors, List<CheckCount> checks) {
   /** For the requests, and again for the checks. */
   private static final int MAX_ROWS = 4;
 
@@ -36,9 +44,10 @@ record FailureFigures(RunReport report) {
   record Row(String name, long failed, long total) {}
 
   static Figures<Row> of(RunReport report) {
-    FailureFigures failures = new FailureFigures(report);
-    List<Row> rows = new ArrayList<>(first(failures.requests(), "other failed requests"));
-    rows.addAll(first(failures.checks(), "other failed checks"));
+    FailureFigures failures =
+        new FailureFigures(
+            report.measured(), new Failures(report).measured().toList(), CheckCount.of(report));
+    List<Row> rows = failures.rows();
     RequestTotals warmUp = RequestTotals.of(report.warmUp());
     if (warmUp.failed() > 0) {
       rows.add(new Row("requests in the warm-up", warmUp.failed(), warmUp.count()));
@@ -48,17 +57,47 @@ record FailureFigures(RunReport report) {
       long iterations = report.warmUp().iterations().count();
       rows.add(new Row("between requests, in the warm-up", between, Math.max(between, iterations)));
     }
+    return failures.figures("failures", "failure", rows);
+  }
+
+  /** Returns what failed in the excused periods, which no other table has. */
+  static Figures<Row> excused(RunReport report) {
+    FailureFigures failures =
+        new FailureFigures(
+            StatsData.withExcused(StatsData.NONE, report.disruptions()),
+            new Failures(report).excused().toList(),
+            CheckCount.excused(report));
+    List<Row> rows = failures.rows();
+    // A connection that is lost was mostly opened before the period, so there is no total.
+    long lost =
+        new ExcusedFailures(report.disruptions())
+            .connections()
+            .mapToLong(ConnectionResult::lost)
+            .sum();
+    if (lost > 0) {
+      rows.add(new Row("lost connections", lost, 0));
+    }
+    return failures.figures("excused failures", RequestFigures.excused("failure", report), rows);
+  }
+
+  private List<Row> rows() {
+    List<Row> rows = new ArrayList<>(first(requests(), "other failed requests"));
+    rows.addAll(first(checkRows(), "other failed checks"));
+    return rows;
+  }
+
+  private Figures<Row> figures(String title, String column, List<Row> rows) {
     Table<Row> table =
         Table.of(rows)
-            .text("failure", Row::name)
+            .text(column, Row::name)
             .column("count", Column.Kind.NUMBER, row -> new Cell.Figure(count(row), row.failed));
-    return new Figures<>("failures", table, any -> Optional.empty(), failures.note(), false);
+    return new Figures<>(title, table, _ -> Optional.empty(), note(), false);
   }
 
   /** Names the checks with failures that their rows do not count; may be empty. */
   private String note() {
     List<String> names =
-        CheckCount.of(report).stream()
+        checks.stream()
             .filter(each -> each.failedAsRequest() > 0)
             .map(each -> quote(each.name()))
             .distinct()
@@ -89,14 +128,14 @@ record FailureFigures(RunReport report) {
 
   private Stream<Row> requests() {
     return Stream.concat(
-        report.measured().requests().stream()
+        all.requests().stream()
             .filter(each -> each.failed() > 0)
             .flatMap(
                 each ->
                     byKind(
                         new Row(each.name(), each.failed(), each.count()),
                         key -> key.step().equals(each.name()))),
-        report.measured().children().stream().flatMap(this::outsideRequests));
+        all.children().stream().flatMap(this::outsideRequests));
   }
 
   /** Returns the failures of a scenario's own code, of its polls, and of its other groups. */
@@ -111,26 +150,26 @@ record FailureFigures(RunReport report) {
   }
 
   /**
-   * Splits failures by their kind. The counts of errors include the warm-up, so if there are more
-   * errors than failures, one row names all the kinds.
+   * Splits failures by their kind. The counts of errors are those of the whole run, so if there are
+   * more errors than failures, one row names all the kinds.
    */
-  private Stream<Row> byKind(Row all, Predicate<ErrorKey> errors) {
+  private Stream<Row> byKind(Row sum, Predicate<ErrorKey> selected) {
     Map<String, Long> kinds = new LinkedHashMap<>();
-    for (ErrorGroup each : new Failures(report).measured().toList()) {
-      if (errors.test(each.key())) {
+    for (ErrorGroup each : errors) {
+      if (selected.test(each.key())) {
         String step = each.key().step();
-        String group = step.isEmpty() || step.equals(all.name) ? "" : " in " + quote(step);
+        String group = step.isEmpty() || step.equals(sum.name) ? "" : " in " + quote(step);
         kinds.merge(kind(each.key()) + group, each.count(), Long::sum);
       }
     }
     long known = kinds.values().stream().mapToLong(Long::longValue).sum();
-    if (known > all.failed) {
-      kinds = Map.of(Formats.list(List.copyOf(kinds.keySet()), " or ", 3), all.failed);
+    if (known > sum.failed) {
+      kinds = Map.of(Formats.list(List.copyOf(kinds.keySet()), " or ", 3), sum.failed);
     } else {
-      kinds.put("other errors", all.failed - known);
+      kinds.put("other errors", sum.failed - known);
     }
     return kinds.entrySet().stream()
-        .map(each -> new Row(all.name + ": " + each.getKey(), each.getValue(), all.total));
+        .map(each -> new Row(sum.name + ": " + each.getKey(), each.getValue(), sum.total));
   }
 
   /** A response with a status such as 200 failed for another reason. */
@@ -140,9 +179,9 @@ record FailureFigures(RunReport report) {
         : "status " + error.status();
   }
 
-  private Stream<Row> checks() {
+  private Stream<Row> checkRows() {
     Map<String, Row> byName = new LinkedHashMap<>();
-    for (CheckCount each : CheckCount.of(report)) {
+    for (CheckCount each : checks) {
       byName.merge(
           each.name(),
           new Row("check " + quote(each.name()), each.failed(), each.failed() + each.passed()),

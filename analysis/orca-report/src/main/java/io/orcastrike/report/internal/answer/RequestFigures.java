@@ -36,6 +36,9 @@ final class RequestFigures {
   /** The requests that broke a threshold, the worst first. */
   private final List<String> blamed;
 
+  /** Those that broke a threshold which applies during a disruption. */
+  private final List<String> blamedDuring;
+
   /** The requests whose figure is beyond its limit, even if that decided nothing. */
   private final List<String> beyondLimit;
 
@@ -46,11 +49,12 @@ final class RequestFigures {
 
   RequestFigures(RunReport report, List<Breach> breaches) {
     this.report = report;
-    blamed = breaches.stream().flatMap(Breach::requests).distinct().toList();
+    blamed = requests(breaches.stream().filter(each -> each.result().during().isEmpty()));
+    blamedDuring = requests(breaches.stream().filter(each -> each.result().during().isPresent()));
     beyondLimit =
         report.thresholds().stream()
             .flatMap(ThresholdResults::byRequest)
-            .filter(each -> ThresholdResults.isBeyondBound(each))
+            .filter(each -> each.during().isEmpty() && ThresholdResults.isBeyondBound(each))
             .flatMap(each -> each.step().stream())
             .toList();
     tightest =
@@ -65,6 +69,10 @@ final class RequestFigures {
             .findFirst();
   }
 
+  private static List<String> requests(Stream<Breach> breaches) {
+    return breaches.flatMap(Breach::requests).distinct().toList();
+  }
+
   Figures<?> requests() {
     List<Row> all = worstFirst(rows(report.measured()));
     Table<Row> table = table("request", all, MAX_ROWS);
@@ -74,30 +82,38 @@ final class RequestFigures {
     return new Figures<>("requests", table, this::status, note(all), true);
   }
 
-  /** Returns the requests that ended in the excused periods of disruptions, if any did. */
+  /**
+   * Returns the requests and polls that ended in the excused periods of disruptions, if any did.
+   */
   Optional<Figures<?>> excused() {
-    List<Row> all = worstFirst(rows(StatsData.withExcused(StatsData.NONE, report.disruptions())));
+    Stats excused = StatsData.withExcused(StatsData.NONE, report.disruptions());
+    List<Row> all = worstFirst(Stream.concat(rows(excused), waits(excused)));
     if (all.isEmpty()) {
       return Optional.empty();
     }
     String note =
-        "the other figures leave these out"
+        (judgesExcused(report)
+                ? "of the other figures, only those with \"during\" include these"
+                : "the other figures leave these out")
             + (all.size() > MAX_ROWS ? "; result.json has the other names" : "");
-    Table<Row> table = table("excused request", all, MAX_ROWS);
-    return Optional.of(new Figures<>("excused", table, any -> Optional.empty(), note, true));
+    Table<Row> table = table(excused("request", report), all, MAX_ROWS);
+    Function<Row, Optional<StatusStyle>> status =
+        row -> Optional.of(StatusStyle.BAD).filter(_ -> blamedDuring.contains(row.stats.name()));
+    return Optional.of(new Figures<>("excused", table, status, note, true));
+  }
+
+  /** Returns the title for what ended in the excused periods. What is judged is not excused. */
+  static String excused(String noun, RunReport report) {
+    return judgesExcused(report) ? noun + " during a disruption" : "excused " + noun;
+  }
+
+  private static boolean judgesExcused(RunReport report) {
+    return report.thresholds().stream().anyMatch(each -> each.during().isPresent());
   }
 
   /** Returns the groups that spend time outside their steps, as polls do, if there are any. */
   Optional<Figures<?>> waits() {
-    Stream<Row> groups =
-        report.measured().children().stream()
-            .flatMap(RequestFigures::groups)
-            .filter(StatsData::outlastsItsSteps)
-            .map(Stats::name)
-            .distinct()
-            .map(name -> new Row(name, report.measured().step(name)))
-            .filter(row -> row.stats.count() > 0);
-    List<Row> all = worstFirst(groups);
+    List<Row> all = worstFirst(waits(report.measured()));
     if (all.isEmpty()) {
       return Optional.empty();
     }
@@ -109,6 +125,16 @@ final class RequestFigures {
             + (all.size() > MAX_WAITS ? "; " + more(all.size() - MAX_WAITS) : "");
     return Optional.of(
         new Figures<>("waits", table("poll or group", all, MAX_WAITS), this::status, note, true));
+  }
+
+  private static Stream<Row> waits(Stats run) {
+    return run.children().stream()
+        .flatMap(RequestFigures::groups)
+        .filter(StatsData::outlastsItsSteps)
+        .map(Stats::name)
+        .distinct()
+        .map(name -> new Row(name, run.step(name)))
+        .filter(row -> row.stats.count() > 0);
   }
 
   private static Stream<Stats> groups(Stats parent) {

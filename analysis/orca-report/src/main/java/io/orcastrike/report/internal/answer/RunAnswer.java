@@ -83,6 +83,9 @@ public final class RunAnswer {
     steps.waits().ifPresent(figures::add);
     figures.add(FailureFigures.of(report));
     steps.excused().ifPresent(figures::add);
+    if (!report.disruptions().isEmpty()) {
+      figures.add(FailureFigures.excused(report));
+    }
     CounterFigures.of(report).ifPresent(figures::add);
     figures.add(ThresholdFigures.of(report, symptoms.breaches()));
     figures.addAll(ProbeFigures.of(symptoms));

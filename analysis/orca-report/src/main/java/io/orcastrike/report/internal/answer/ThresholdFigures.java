@@ -6,16 +6,19 @@ import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.Cell;
 import io.orcastrike.report.internal.table.Column;
 import io.orcastrike.report.internal.table.Table;
+import io.orcastrike.result.DisruptionResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.wording.Breach;
 import io.orcastrike.result.internal.wording.Breaches;
+import io.orcastrike.result.internal.wording.ExcusedFailures;
 import io.orcastrike.result.internal.wording.Period;
 import io.orcastrike.result.internal.wording.ThresholdLabels;
 import io.orcastrike.result.internal.wording.ThresholdResults;
 import io.orcastrike.result.internal.wording.Trust;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -34,7 +37,8 @@ public record ThresholdFigures(RunReport report) {
             .filter(each -> each.origin() == Origin.PLAN || ThresholdResults.isBreach(report, each))
             .filter(
                 each -> report.measured().count() > 0 || ThresholdResults.isBreach(report, each));
-    return figures(shown, MAX_ROWS, figures::mark, figures::when)
+    return figures(shown, MAX_ROWS, figures::mark, figures::when, figures::notCounted)
+        .noting(figures.noteOnExcused())
         .noting(breaches.worst().map(Breach::note).orElse(""));
   }
 
@@ -44,13 +48,17 @@ public record ThresholdFigures(RunReport report) {
         report.thresholds().stream()
             .filter(each -> each.origin() == Origin.PLAN || each.state() != State.PASSED)
             .flatMap(ThresholdResults::byRequest);
-    return figures(all, max, each -> Optional.of(status(each)), this::when);
+    return figures(all, max, each -> Optional.of(status(each)), this::when, this::notCounted);
   }
 
   /** Returns some thresholds as they are, even of a run that is still in progress. */
   public static Figures<?> plain(List<ThresholdResult> thresholds, int max) {
     return figures(
-        thresholds.stream(), max, each -> Optional.of(status(each)), ThresholdFigures::soFar);
+        thresholds.stream(),
+        max,
+        each -> Optional.of(status(each)),
+        ThresholdFigures::soFar,
+        _ -> "");
   }
 
   private static String soFar(ThresholdResult threshold) {
@@ -61,6 +69,27 @@ public record ThresholdFigures(RunReport report) {
 
   private String when(ThresholdResult threshold) {
     return Period.of(report, threshold).map(Period::text).orElse("");
+  }
+
+  /** Returns what follows its name if its figure leaves out excused failures; may be empty. */
+  private String notCounted(ThresholdResult threshold) {
+    long failures = new ExcusedFailures(report.disruptions()).leftOutBy(threshold);
+    return failures == 0 ? "" : ", without " + Formats.plural(failures, "excused failure");
+  }
+
+  /** Explains limits that held beside a service that was in trouble; may be empty. */
+  private String noteOnExcused() {
+    boolean hadTrouble =
+        report.disruptions().stream()
+            .filter(DisruptionResult::hasBegun)
+            .anyMatch(each -> !each.recoveryTime().equals(Optional.of(Duration.ZERO)));
+    return hadTrouble && report.thresholds().stream().anyMatch(ThresholdFigures::isUsual)
+        ? "the usual limits judge only the time outside the excused period"
+        : "";
+  }
+
+  private static boolean isUsual(ThresholdResult threshold) {
+    return threshold.origin() == Origin.PLAN && ThresholdResults.ignoresExcused(threshold);
   }
 
   /**
@@ -79,12 +108,13 @@ public record ThresholdFigures(RunReport report) {
       Stream<ThresholdResult> thresholds,
       int max,
       Function<ThresholdResult, Optional<StatusStyle>> mark,
-      Function<ThresholdResult, String> when) {
+      Function<ThresholdResult, String> when,
+      Function<ThresholdResult, String> notCounted) {
     List<ThresholdResult> all = thresholds.sorted(Breach.WORST_FIRST).toList();
     List<ThresholdResult> shown = all.stream().limit(max).toList();
     Table<ThresholdResult> table =
         Table.of(shown)
-            .name("threshold", each -> new ThresholdLabels(each).figure())
+            .name("threshold", each -> new ThresholdLabels(each).figure() + notCounted.apply(each))
             .column("measured", Column.Kind.NUMBER, each -> new Cell.Figure(measured(each), 0))
             .column(
                 "limit",

@@ -78,7 +78,7 @@ public final class SummaryMarkdown {
   private static String details(ComparisonAnswer answer) {
     StringBuilder details =
         new StringBuilder(MarkdownTables.figures(answer.figures().all(MAX_FIGURES)));
-    addParagraph(details, answer.notes().stream().map(MarkdownFormatter::plain).toList());
+    addParagraph(details, answer.notes());
     return folded("The comparison in detail", details.toString());
   }
 
@@ -139,7 +139,7 @@ public final class SummaryMarkdown {
 
   private static void addParagraph(StringBuilder to, List<String> sentences) {
     if (!sentences.isEmpty()) {
-      to.append(wrapped("\n" + String.join(" ", sentences)));
+      to.append(wrapped("\n" + plain(String.join(" ", sentences))));
     }
   }
 

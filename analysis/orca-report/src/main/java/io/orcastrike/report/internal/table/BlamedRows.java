@@ -31,7 +31,7 @@ public final class BlamedRows {
   public static Set<StepRow> of(List<StepRow> rows, Stream<ThresholdResult> thresholds) {
     Set<StepRow> blamed = Collections.newSetFromMap(new IdentityHashMap<>());
     thresholds
-        .filter(each -> each.state() == State.FAILED)
+        .filter(each -> each.state() == State.FAILED && each.during().isEmpty())
         .flatMap(ThresholdResults::byRequest)
         .filter(each -> each.state() == State.FAILED)
         .flatMap(new BlamedRows(rows)::behind)

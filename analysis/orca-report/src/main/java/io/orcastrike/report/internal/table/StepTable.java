@@ -7,6 +7,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.DisruptionResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
+import io.orcastrike.result.internal.wording.ExcusedFailures;
 import io.orcastrike.result.internal.wording.RequestTotals;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -150,14 +151,18 @@ public final class StepTable {
     return Double.isNaN(count) ? "–" : Formats.bytes((long) count);
   }
 
-  /** Returns a sentence for each excused period, whose requests the table leaves out. */
+  /** Says what the excused periods had, which the tables leave out. */
   public static List<String> excused(List<DisruptionResult> disruptions) {
-    return disruptions.stream()
-        .flatMap(
-            each ->
-                notCounted(each.excused(), "the excused period of \"%s\"".formatted(each.name()))
-                    .stream())
-        .toList();
+    List<String> notes = new ArrayList<>();
+    for (DisruptionResult each : disruptions) {
+      notCounted(each.excused(), "the excused period of \"%s\"".formatted(each.name()))
+          .ifPresent(notes::add);
+      List<String> others = new ExcusedFailures(List.of(each)).besideRequests();
+      if (!others.isEmpty()) {
+        notes.add("In that period, %s.".formatted(String.join(", and ", others)));
+      }
+    }
+    return notes;
   }
 
   private static Optional<String> notCounted(Stats all, String period) {

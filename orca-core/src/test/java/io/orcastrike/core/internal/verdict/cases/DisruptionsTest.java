@@ -16,9 +16,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.ArrivalRate.WhenFull;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.LoadProfile;
+import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Threshold.Kind;
+import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.DisruptionResult;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.RunReport;
@@ -138,7 +140,9 @@ class DisruptionsTest extends Cases {
     disrupt(open(10, 45), it -> hangUntil(it, 36)).threshold(QUICK);
 
     assertThat(headline(assertFails(drones, Kind.RECOVERY)))
-        .isEqualTo("case recovered only 27 s after \"restart\" began (limit 20 s)");
+        .isEqualTo(
+            "case recovered only 27 s after \"restart\" began (limit 20 s); until then it was too"
+                + " slow");
   }
 
   @Case
@@ -198,6 +202,116 @@ class DisruptionsTest extends Cases {
   }
 
   @Case
+  void failedChecksDelayTheRecoveryWithOrWithoutAThreshold(int drones) throws Exception {
+    disrupt(
+            open(10, 40),
+            it -> {
+              it.check("has items", !during(10, 22));
+              it.check("is fresh", !during(10, 25));
+              call(it, "list", 10);
+            })
+        .threshold(checkRate("has items").atLeast(0.99));
+
+    RunReport report = assertPasses(drones);
+
+    assertThat(headline(report))
+        .isEqualTo(
+            "case recovered 15 s after \"restart\" began (limit 20 s); 2 checks failed 270 times");
+    assertThat(restart(report).excusedChecks())
+        .map(CheckResult::failed)
+        .containsExactlyInAnyOrder(120L, 150L);
+  }
+
+  @Case
+  void aCheckThatMayFailDoesNotDelayIt(int drones) throws Exception {
+    disrupt(
+            open(10, 40),
+            it -> {
+              it.check("cached", !during(10, 40) || it.number() % 2 == 0);
+              call(it, "list", 10);
+            })
+        .threshold(checkRate("cached").atLeast(0.3));
+
+    assertThat(headline(assertPasses(drones)))
+        .isEqualTo("case kept up during \"restart\", but the check \"cached\" failed 100 times");
+  }
+
+  @Case
+  void failsAMaximumOnACounterThatIsBrokenBeyondTheLimit(int drones) throws Exception {
+    disrupt(
+            open(10, 45),
+            it -> {
+              it.count("stale", during(10, 33) ? 1 : 0);
+              call(it, "list", 10);
+            })
+        .threshold(Metric.counter("stale").atMost(40));
+
+    assertThat(headline(assertFails(drones, Kind.RECOVERY)))
+        .endsWith(
+            "only 23 s after \"restart\" began (limit 20 s); until then it was beyond the"
+                + " limit on \"stale\"");
+  }
+
+  @Case
+  void doesNotTakeTheGapsBetweenRareEventsForTrouble(int drones) throws Exception {
+    disrupt(
+            open(10, 60),
+            it -> {
+              boolean buys = it.number() % 80 == 0;
+              it.record("bought", buys);
+              it.record("cart", buys ? 12 : 1);
+              call(it, "list", 10);
+            })
+        .threshold(Metric.share("bought").atLeast(0.005))
+        .threshold(Metric.maxOf("cart").atLeast(10));
+
+    assertThat(restart(assertPasses(drones)).recoveryTime()).hasValue(Duration.ZERO);
+  }
+
+  @Case
+  void oneFailureIsTroubleIfThePlanAllowsNone(int drones) throws Exception {
+    disrupt(open(10, 40), it -> call(it, "pay", 10, it.number() == 120))
+        .threshold(errorRate().atMost(0));
+
+    assertThat(restart(assertPasses(drones)).recoveryTime()).hasValue(ofSeconds(3));
+  }
+
+  @Case
+  void neverSaysThatItStayedWithinItsLimitsOverAFailure(int drones) throws Exception {
+    disrupt(open(10, 40), it -> call(it, "pay", 10, it.number() == 120));
+
+    assertThat(headline(assertPasses(drones)))
+        .isEqualTo("case kept up during \"restart\", but 1 request failed from 00:12 to 00:13");
+  }
+
+  @Case
+  void saysThatAServiceAnswersButIsTooSlow(int drones) throws Exception {
+    disrupt(open(10, 40), it -> call(it, "pay", now() < 10 ? 10 : 3_000)).threshold(QUICK);
+
+    RunReport report = assertFails(drones, Kind.RECOVERY);
+
+    assertThat(headline(report)).endsWith("within 20 s; it was answering, but too slow");
+    assertThat(report.thresholds().getFirst().observedText()).isEqualTo("answering, but too slow");
+  }
+
+  @Case
+  void doesNotBlameTheDisruptionForAServiceThatFailedBeforeIt(int drones) throws Exception {
+    disrupt(open(10, 40), it -> call(it, "pay", 10, now() >= 4));
+
+    assertThat(headline(assertFails(drones, Kind.RECOVERY)))
+        .isEqualTo(
+            "case was failing from 00:04 on, before \"restart\" began, so its recovery was not"
+                + " tested; 360 requests failed from 00:04 to 00:40");
+  }
+
+  @Case
+  void blamesItIfEarlierFailuresHadEnded(int drones) throws Exception {
+    disrupt(open(10, 40), it -> call(it, "pay", 10, during(4, 8) || now() >= 10));
+
+    assertThat(headline(assertFails(drones, Kind.RECOVERY))).contains("did not recover");
+  }
+
+  @Case
   void ignoresErrorsInTheBackground(int drones) throws Exception {
     disrupt(open(250, 40), it -> call(it, "pay", 1, during(10, 15) || it.number() % 1_000 == 600))
         .threshold(errorRate().below(0.01));
@@ -230,7 +344,8 @@ class DisruptionsTest extends Cases {
 
     RunReport report = assertVerdict(drones, Verdict.INCONCLUSIVE);
 
-    assertThat(reasons(report)).contains("no request showed in time");
+    assertThat(headline(report)).contains("recovered between 13 s and 34 s after");
+    assertThat(report.thresholds().getFirst().observedText()).isEqualTo("13 s to 34 s");
     assertThat(restart(report).minRecoveryTime()).hasValue(ofSeconds(13));
     assertThat(restart(report).recoveryTime()).hasValue(ofSeconds(34));
   }
@@ -319,7 +434,8 @@ class DisruptionsTest extends Cases {
           }
         });
 
-    assertThat(reasons(assertVerdict(drones, Verdict.INCONCLUSIVE))).contains("made again");
+    assertThat(assertVerdict(drones, Verdict.INCONCLUSIVE).loadAnswer().next().toString())
+        .contains("made again");
   }
 
   @Case

@@ -327,7 +327,7 @@ final class Replay {
         recorder.workload(load.name()).lostToFailure(nanos(load.overlap(call.begin(), call.end())));
       }
       if (call.isChecked()) {
-        scenario.check(call.name(), call.harm() != History.Harm.WRONG, false);
+        scenario.check(call.name(), nanos(call.end()), call.harm() != History.Harm.WRONG, false);
       }
     }
   }
