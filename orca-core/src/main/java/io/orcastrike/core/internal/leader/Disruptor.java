@@ -86,7 +86,8 @@ final class Disruptor {
         ? Optional.empty()
         : Optional.of(
             StopReason.disruptionFailed(
-                "Orca was %s too late to begin \"%s\"".formatted(Formats.time(late), next.name())));
+                "Orca was %s late, so it did not begin \"%s\""
+                    .formatted(Formats.time(late), next.name())));
   }
 
   private void begin(PlannedDisruption planned) {

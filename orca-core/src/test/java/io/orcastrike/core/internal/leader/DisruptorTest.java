@@ -74,7 +74,8 @@ class DisruptorTest {
     now.set(ofSeconds(13));
 
     assertThat(disruptor.poll(true))
-        .hasValue(StopReason.disruptionFailed("Orca was 8 s too late to begin \"restart\""));
+        .hasValue(
+            StopReason.disruptionFailed("Orca was 8 s late, so it did not begin \"restart\""));
     assertThat(events).map(DisruptionEvent::state).containsExactly(State.NOT_BEGUN);
   }
 
