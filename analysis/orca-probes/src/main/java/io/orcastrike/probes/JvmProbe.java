@@ -3,7 +3,7 @@ package io.orcastrike.probes;
 import io.orcastrike.api.Cost;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.probes.internal.jfr.JmxTarget;
-import io.orcastrike.probes.internal.jfr.Session;
+import io.orcastrike.probes.internal.jfr.JvmWatch;
 import io.orcastrike.probes.internal.replica.Instances;
 import io.orcastrike.probes.internal.replica.Replicas;
 import io.orcastrike.spi.Probe;
@@ -22,6 +22,9 @@ import java.util.Optional;
  * address of the host is watched as a replica, up to 16 in a run. The prefix {@code one+} says that
  * all addresses lead to one JVM. Without a prefix, the costs of a host with several IPv4 or several
  * IPv6 addresses are unknown.
+ *
+ * <p>If the JVM behind a URL or a JMX port restarts, the probe connects to the new process. Costs
+ * are then unknown, unless that was during the warm-up. A process id cannot be followed.
  *
  * <p>Of the target's answers, it deserializes only the JDK's classes that JMX needs. That filter
  * applies to the probe's connections alone.
@@ -137,9 +140,9 @@ public final class JvmProbe implements Probe {
 
   @Override
   public AutoCloseable start(Recorder recorder) throws IOException, InterruptedException {
-    Instances.Watcher byName = () -> Session.start(target, samples, packages, recorder);
+    Instances.Watcher byName = () -> JvmWatch.start(target, samples, packages, recorder);
     Replicas.Watcher byAddress =
-        (replica, own) -> Session.start(target.at(replica), samples, packages, own);
+        (replica, own) -> JvmWatch.start(target.at(replica), samples, packages, own);
     Optional<String> host = target.host();
     return host.isPresent()
         ? target.instances().watch(host.get(), recorder, byName, byAddress)

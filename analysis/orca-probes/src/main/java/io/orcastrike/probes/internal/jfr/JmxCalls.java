@@ -117,7 +117,7 @@ final class JmxCalls implements InvocationHandler {
     var out = new DataOutputStream(socket.getOutputStream());
     out.writeUTF("");
     out.writeInt(0);
-    socket.setSoTimeout(0); // a frozen target may continue; Session limits the wait
+    socket.setSoTimeout(0); // a frozen target may continue; JvmWatch limits the wait
   }
 
   /** As in section 8.3 of the RMI specification. */

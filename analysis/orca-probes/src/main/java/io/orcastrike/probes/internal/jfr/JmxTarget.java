@@ -132,6 +132,12 @@ public final class JmxTarget {
     return login.stream().skip(1).toList();
   }
 
+  /** Tells whether it is a process id whose process has ended, so that no JVM can follow. */
+  boolean hasEnded() {
+    // Until its parent has waited for it, the process still exists, but without a command.
+    return location instanceof Pid(long id) && command(id).isEmpty();
+  }
+
   /**
    * Connects, which may block for as long as the target is frozen.
    *
@@ -190,7 +196,7 @@ public final class JmxTarget {
 
   private static JmxPort attach(long pid, Consumer<String> remedy) throws IOException {
     remedy.accept(
-        "name a running JVM of the same user that allows attaching, by its URL or its process id"
+        "name a running JVM of the same user by its URL or its process id"
             + " (jcmd lists them); or name its JMX port as HOST:PORT");
     if (ProcessHandle.of(pid).isEmpty()) {
       throw new IOException("no such process");
@@ -202,6 +208,9 @@ public final class JmxTarget {
       remedy.accept("give it a JMX port, publish that, and name it as HOST:PORT");
       throw new IOException("the process has a network of its own, as in a container");
     }
+    remedy.accept(
+        "check that the JVM is neither frozen nor overloaded, and allows attaching; or name its JMX"
+            + " port as HOST:PORT");
     try {
       VirtualMachine jvm = VirtualMachine.attach(Long.toString(pid));
       try {

@@ -51,11 +51,9 @@ final class RemoteRecording implements AutoCloseable {
     this.folder = folder;
   }
 
-  static void requireFlightRecorder(MBeanServerConnection server) throws IOException {
+  static boolean isAvailable(MBeanServerConnection server) throws IOException {
     try {
-      if (!server.isRegistered(new ObjectName(FlightRecorderMXBean.MXBEAN_NAME))) {
-        throw new IOException("Flight Recorder is not available");
-      }
+      return server.isRegistered(new ObjectName(FlightRecorderMXBean.MXBEAN_NAME));
     } catch (MalformedObjectNameException e) {
       throw new IllegalStateException(e);
     }
@@ -78,7 +76,8 @@ final class RemoteRecording implements AutoCloseable {
   }
 
   /** Returns when the recording is running. */
-  void start(Events events, boolean samplesCosts) throws IOException, InterruptedException {
+  void start(Events events, boolean samplesCosts, Thread.Builder daemon)
+      throws IOException, InterruptedException {
     String marker = UUID.randomUUID().toString();
     Map<String, String> settings = new HashMap<>(events.subscribe(stream, samplesCosts));
     settings.put(MARKER, marker);
@@ -86,7 +85,7 @@ final class RemoteRecording implements AutoCloseable {
     id = find(info -> info.getState().equals("NEW") && marker.equals(markerOf(info))).getId();
     extend(Duration.ZERO);
     // Not startAsync(), whose threads would keep this process alive.
-    Thread reader = Thread.ofPlatform().daemon().name(Session.THREAD).start(() -> read(events));
+    Thread reader = daemon.start(() -> read(events));
     while (!find(info -> info.getId() == id).getState().equals("RUNNING")) {
       if (reader.join(Duration.ofMillis(100))) {
         throw new IOException("Flight Recorder did not start");

@@ -7,51 +7,42 @@ import io.orcastrike.api.internal.Causes;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.probes.internal.threads.Sampler;
 import io.orcastrike.spi.Probe.Recorder;
-import java.io.Closeable;
 import java.io.IOException;
-import java.io.InvalidClassException;
-import java.lang.management.ManagementFactory;
-import java.lang.management.RuntimeMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.MBeanServerConnection;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches one JVM for one run.
+ * Records one JVM over one connection. Each session has counters of its own, so no reading of one
+ * process is ever subtracted from that of another.
  *
- * <p>JMX calls have no timeout and cannot be interrupted. They are therefore all made by daemon
- * threads, for which {@link #start} and {@link #close} wait a limited time. A thread that a frozen
- * target holds cleans up when the target continues or dies.
+ * <p>One thread records; another may end that.
  */
-public final class Session implements AutoCloseable {
+final class Session {
   static final String THREAD = "orca-jvm-probe";
 
-  private static final int START_SECONDS = 13;
   private static final Duration MAX_DRAIN = Duration.ofSeconds(6);
   private static final Duration MAX_SILENCE = Duration.ofSeconds(5);
-  private static final Duration MAX_CLEANUP = Duration.ofSeconds(3);
 
-  private final JmxTarget target;
+  /** How long the recording may take to notice that its JVM has gone. */
+  private static final Duration MAX_NOTICE = Duration.ofSeconds(3);
+
+  private final String source;
   private final Recorder recorder;
   private final boolean samples;
   private final Sampler sampler;
   private final Events events;
   private final Path folder;
-  private final CompletableFuture<Boolean> started = new CompletableFuture<>();
   private final CountDownLatch sampled = new CountDownLatch(1);
   private final CountDownLatch closing = new CountDownLatch(1);
 
@@ -67,53 +58,24 @@ public final class Session implements AutoCloseable {
         }
       };
 
-  private final Thread watcher;
-  private volatile String remedy = "";
-  private volatile boolean connected;
-  private volatile long answeredNanos = System.nanoTime();
+  private volatile Instant lastAnswer = Instant.now();
   private volatile @Nullable RemoteRecording recording;
 
-  private Session(JmxTarget target, boolean samples, List<String> packages, Recorder recorder)
+  /**
+   * Prepares to record; {@link #abandon} must follow.
+   *
+   * @param samples whether to take thread dumps
+   * @param packages the application's, if it has named them
+   */
+  Session(String source, boolean samples, List<String> packages, Recorder recorder)
       throws IOException {
-    this.target = target;
+    this.source = source;
     this.recorder = recorder;
     this.samples = samples;
     // Only its owner can read it.
     folder = Files.createTempDirectory("orca-jfr-" + ProcessHandle.current().pid() + "-");
-    sampler = new Sampler(target.name(), packages, recorder, folder);
-    events = new Events(target.name(), recorder, sampler, packages);
-    watcher = daemon().unstarted(this::watch);
-  }
-
-  /**
-   * Returns when the target is recording, or has answered and is taking long to start.
-   *
-   * @param samples whether to take thread dumps
-   * @param packages the application's, if it has named them
-   * @throws IOException with the reason and a remedy
-   */
-  public static Session start(
-      JmxTarget target, boolean samples, List<String> packages, Recorder recorder)
-      throws IOException, InterruptedException {
-    Session session = new Session(target, samples, packages, recorder);
-    session.watcher.start();
-    try {
-      session.started.get(START_SECONDS, SECONDS);
-      return session;
-    } catch (ExecutionException e) {
-      session.abandon();
-      throw new IOException(session.explain(e));
-    } catch (TimeoutException e) {
-      if (session.connected && session.started.complete(true)) {
-        recorder.warn("Flight Recorder was slow to start, so the first seconds may be missing");
-        return session;
-      }
-      session.abandon();
-      throw new IOException("no answer within " + START_SECONDS + " s; " + session.remedy);
-    } catch (InterruptedException e) {
-      session.abandon();
-      throw e;
-    }
+    sampler = new Sampler(source, packages, recorder, folder);
+    events = new Events(source, recorder, sampler, packages);
   }
 
   /** Platform threads, because JMX would pin the carriers that the load runs on. */
@@ -121,54 +83,32 @@ public final class Session implements AutoCloseable {
     return Thread.ofPlatform().group(threads).daemon().name(THREAD);
   }
 
-  @SuppressWarnings("try") // the connector is only closed
-  private void watch() {
-    try {
-      JmxTarget.Connection connection = target.connect(text -> remedy = text);
-      try (Closeable ignored = connection.connector()) {
-        record(connection.server());
-      }
-    } catch (IOException | RuntimeException | LinkageError | OutOfMemoryError e) {
-      if (!started.completeExceptionally(e)) {
-        failed("the recording ended early, so later seconds are missing: ", e);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } finally {
-      sampled.countDown();
-      events.end();
-      deleteFolder();
-    }
-  }
-
-  private void record(MBeanServerConnection server) throws IOException, InterruptedException {
-    remedy = "the target needs Java 17 or newer with the module jdk.management.jfr";
-    String version =
-        ManagementFactory.getPlatformMXBean(server, RuntimeMXBean.class).getSpecVersion();
-    if (Double.parseDouble(version) < 17) {
-      throw new IOException("the target runs Java " + version);
-    }
-    Gauges polled = new Gauges(target.name(), recorder, server);
-    RemoteRecording.requireFlightRecorder(server);
-    Optional<ThreadCosts> costs = ThreadCosts.of(target.name(), recorder, server);
+  /**
+   * Records until the session is finished or abandoned, or a call fails.
+   *
+   * @param began called once the target is recording
+   */
+  void record(MBeanServerConnection server, Runnable began)
+      throws IOException, InterruptedException {
+    Gauges polled = new Gauges(source, recorder, server);
+    Optional<ThreadCosts> costs = ThreadCosts.of(source, recorder, server);
     if (costs.isPresent()) {
       RemoteRecording.raiseStackDepth(server);
     }
-    connected = true;
-    remedy = "check that the target is not overloaded, and can write to its temporary folder";
     try (RemoteRecording opened = new RemoteRecording(server, folder)) {
       recording = opened;
-      opened.start(events, costs.isPresent());
+      opened.start(events, costs.isPresent(), daemon());
       events.begin(opened.clockOffset(), polled.processors());
       costs.ifPresent(ThreadCosts::poll);
-      if (samples) {
+      if (samples && sampled.getCount() > 0) {
         daemon().start(() -> sample(server, polled.processors()));
       }
-      started.complete(true);
+      lastAnswer = Instant.now();
+      began.run();
       boolean isLast;
       do {
         polled.poll();
-        answeredNanos = System.nanoTime();
+        lastAnswer = Instant.now();
         opened.requireReader();
         opened.renew();
         isLast = closing.await(1, SECONDS);
@@ -177,52 +117,56 @@ public final class Session implements AutoCloseable {
     }
   }
 
+  /** Returns when the JVM last answered while it was recording. */
+  Instant lastAnswer() {
+    return lastAnswer;
+  }
+
   private void sample(MBeanServerConnection server, int processors) {
     try {
-      sampler.run(server, processors, sampled);
-    } catch (IOException | JMException | RuntimeException | OutOfMemoryError e) {
-      failed("sampling ended early, so later seconds have no profile: ", e);
-    } catch (InterruptedException e) {
+      try {
+        sampler.run(server, processors, sampled);
+      } catch (IOException | JMException | RuntimeException | OutOfMemoryError e) {
+        noteOutOfMemory(e);
+        // If the whole session ends, that is the news.
+        if (!sampled.await(MAX_NOTICE.toNanos(), NANOSECONDS)) {
+          recorder.warn("sampling ended early, so later seconds have no profile: " + reason(e));
+        }
+      }
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
 
   /** JMX wraps the errors of the target, whereas a bare one may be this JVM's own. */
-  private void failed(String consequence, Throwable failure) {
-    if (sampled.getCount() > 0) {
-      recorder.warn(consequence + reason(failure));
-      if (failure instanceof Exception
-          && isCausedBy(failure, OutOfMemoryError.class)
-          && reason(failure).contains("heap space")) {
-        Gauges.outOfMemory(target.name(), recorder);
-      }
+  void noteOutOfMemory(Throwable failure) {
+    if (failure instanceof Exception
+        && isCausedBy(failure, OutOfMemoryError.class)
+        && reason(failure).contains("heap space")) {
+      Gauges.outOfMemory(source, recorder);
     }
   }
 
-  /** Reads the events that are still on their way, and then ends the recording. */
-  @Override
-  public void close() {
+  /** Reads the events that are still on their way, and then lets {@link #record} return. */
+  void finish() throws InterruptedException {
     sampled.countDown();
-    sampler.finish();
-    try {
-      if (!events.awaitNewerThan(Instant.now(), MAX_DRAIN)) {
-        recorder.warn(missingEnd());
-      }
-      events.end();
-      closing.countDown();
-      RemoteRecording open = recording;
-      if (!watcher.join(MAX_CLEANUP) && open != null) {
-        daemon().start(open::close); // stops the reader before it calls the target
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } finally {
-      abandon();
+    if (!events.awaitNewerThan(Instant.now(), MAX_DRAIN)) {
+      recorder.warn(missingEnd());
+    }
+    events.end();
+    closing.countDown();
+  }
+
+  /** Stops the reader of a session that a frozen target holds, without waiting. */
+  void stopReading() {
+    RemoteRecording open = recording;
+    if (open != null) {
+      daemon().start(open::close); // stops the reader before it calls the target
     }
   }
 
   private String missingEnd() {
-    Duration silence = Duration.ofSeconds(NANOSECONDS.toSeconds(System.nanoTime() - answeredNanos));
+    Duration silence = Duration.between(lastAnswer, Instant.now()).truncatedTo(ChronoUnit.SECONDS);
     return silence.compareTo(MAX_SILENCE) < 0
         ? "the JVM's last events did not arrive in time, so some seconds are missing"
         : ("the JVM has not answered for %s, so those seconds are missing; if it still hangs, run"
@@ -230,9 +174,11 @@ public final class Session implements AutoCloseable {
             .formatted(Formats.duration(silence));
   }
 
-  private void abandon() {
+  /** Records nothing more, and deletes the session's files. It may be called again. */
+  void abandon() {
     sampled.countDown();
     closing.countDown();
+    sampler.finish();
     events.end();
     deleteFolder();
   }
@@ -251,32 +197,11 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  private String explain(Throwable failure) {
-    String advice = remedy;
-    if (isCausedBy(failure, SecurityException.class)) {
-      advice =
-          "give the name and password of a JMX user with readwrite access, as in ORCA_JVM_USER and"
-              + " ORCA_JVM_PASSWORD";
-    } else if (isCausedBy(failure, SSLException.class)
-        || isCausedBy(failure, GeneralSecurityException.class)) {
-      advice =
-          "the port uses TLS: its certificate must name the host that Orca was given, and be in the"
-              + " store that -Djavax.net.ssl.trustStore names";
-    } else if (isCausedBy(failure, LinkageError.class)) {
-      advice = "run Orca on a JDK with the modules jdk.attach and jdk.management.jfr";
-    } else if (isCausedBy(failure, InvalidClassException.class)) {
-      advice =
-          "a serialization filter rejected an object: if the target has one, as Helidon does, let"
-              + " it accept JMX; otherwise the target sent more than JMX needs";
-    }
-    return reason(failure) + "; " + advice;
-  }
-
   static boolean isCausedBy(Throwable failure, Class<? extends Throwable> type) {
     return Causes.find(failure, type).isPresent();
   }
 
-  private static String reason(Throwable failure) {
+  static String reason(Throwable failure) {
     Throwable root = Causes.root(failure);
     return Objects.requireNonNullElse(root.getMessage(), "the connection failed (" + root + ")");
   }

@@ -276,14 +276,15 @@ class JvmProbeTest {
                 + " System.out.println(); System.in.read(); } }");
     Process jvm = shop(List.of(), idle.toString());
     jvm.inputReader(UTF_8).readLine();
+    List<Path> before = chunkFolders();
 
     try (AutoCloseable ignored = JvmProbe.of(jvm.pid()).start(totals)) {
       await(() -> totals.sums.containsKey("jfr_machine_cpu"));
       jcmd(jvm, "JFR.stop name=1");
-      await(() -> !totals.warnings.isEmpty());
-      assertThat(totals.warnings).anyMatch(warning -> warning.contains("ended early"));
+      await(() -> before.containsAll(chunkFolders()));
     }
 
+    assertThat(totals.warnings).anyMatch(warning -> warning.contains("ended early"));
     assertThat(totals.sums)
         .containsEntry("threads_lock_wait", 0.0)
         .containsEntry("jfr_gc_stall", 0.0);
@@ -398,15 +399,17 @@ class JvmProbeTest {
     return process;
   }
 
-  private static List<Path> chunkFolders() throws IOException {
+  private static List<Path> chunkFolders() {
     String prefix = "orca-jfr-" + ProcessHandle.current().pid() + "-";
     try (Stream<Path> files = Files.list(Path.of(System.getProperty("java.io.tmpdir")))) {
       return files.filter(path -> path.getFileName().toString().startsWith(prefix)).toList();
+    } catch (IOException e) {
+      throw new AssertionError(e);
     }
   }
 
   /** Gives up silently, so that the assertion that follows shows what is missing. */
-  private static void await(BooleanSupplier condition) {
+  static void await(BooleanSupplier condition) {
     Instant deadline = Instant.now().plusSeconds(45);
     while (!condition.getAsBoolean() && Instant.now().isBefore(deadline)) {
       LockSupport.parkNanos(100_000_000);

@@ -28,6 +28,10 @@ public final class Totals implements Probe.Recorder, DumpRecorder {
   final Map<String, Double> sampled = new ConcurrentHashMap<>();
   public final Map<String, Duration> lastPeriods = new ConcurrentHashMap<>();
   public volatile Set<String> required = Set.of();
+  final List<String> misses = new CopyOnWriteArrayList<>();
+  final Instant start = Instant.now();
+  volatile int measuredFrom;
+  volatile double leastCount;
   volatile Instant lastPause = Instant.EPOCH;
 
   @Override
@@ -66,7 +70,9 @@ public final class Totals implements Probe.Recorder, DumpRecorder {
   }
 
   @Override
-  public void count(String source, String name, Instant from, Instant to, double amount) {
+  public synchronized void count(
+      String source, String name, Instant from, Instant to, double amount) {
+    leastCount = Math.min(leastCount, amount);
     counts.merge(name, amount, Double::sum);
   }
 
@@ -90,12 +96,12 @@ public final class Totals implements Probe.Recorder, DumpRecorder {
 
   @Override
   public double second(Instant time) {
-    return 0;
+    return Duration.between(start, time).toMillis() / 1e3;
   }
 
   @Override
   public int measuredFrom() {
-    return 0;
+    return measuredFrom;
   }
 
   @Override
@@ -106,5 +112,11 @@ public final class Totals implements Probe.Recorder, DumpRecorder {
   @Override
   public void warn(String text) {
     warnings.add(text);
+  }
+
+  @Override
+  public void missed(String reason) {
+    misses.add(reason);
+    warn(reason);
   }
 }
