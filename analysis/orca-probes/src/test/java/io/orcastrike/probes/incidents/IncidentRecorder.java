@@ -167,6 +167,11 @@ public final class IncidentRecorder extends Observations {
       }
 
       @Override
+      public void unanswered(Instant from, Instant to) {
+        next.unanswered(from, to); // likewise
+      }
+
+      @Override
       public void sized(Map<String, Long> tables) {
         additions.add(() -> database.tables().putAll(tables));
         next.sized(tables);

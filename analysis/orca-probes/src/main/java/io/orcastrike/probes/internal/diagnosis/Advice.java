@@ -52,6 +52,10 @@ final class Advice {
   private static Optional<String> ofEnd(CandidateFinding candidate, boolean areStatementsSound) {
     return switch (candidate.chain().getLast()) {
       case Link.Statement it -> ofStatement(it);
+      case Link.Outage it when it.wasSilent() ->
+          Optional.of(
+              "unless you paused the database yourself, check its machine, and the network that"
+                  + " leads to it");
       case Link.UnusedForATime it ->
           Optional.of(
               "look in the service's log for failed attempts to connect, or for a job at that"

@@ -61,7 +61,9 @@ record Diagnosis(
           found.isEmpty() || (outage.isDominant() && !LASTING.contains(found.getFirst().kind()));
       found.add(leads ? 0 : 1, finding(outage));
     }
-    return new Diagnosis(found, rest.locations, profiles, rest.warnings, rest.disturbances);
+    List<Fault> warnings = new ArrayList<>(rest.warnings);
+    outages.warnings().forEach(text -> warnings.add(new Fault.Message(Fault.Topic.PROBE, text)));
+    return new Diagnosis(found, rest.locations, profiles, warnings, rest.disturbances);
   }
 
   private static Diagnosis of(

@@ -81,12 +81,14 @@ sealed interface Link {
   record UnusedForATime(Unused pool) implements Link {}
 
   /**
-   * A database that refused connections.
+   * A database that refused connections, or did not answer.
    *
    * @param name empty if only one database was watched
+   * @param wasSilent whether it did not answer
    * @param wereSlow false if the requests failed without a wait
    */
-  record Refusing(String name, List<Period> periods, boolean wereSlow) implements Link {
+  record Outage(String name, boolean wasSilent, List<Period> periods, boolean wereSlow)
+      implements Link {
     /** Seconds of the run; the end is exclusive. */
     record Period(int from, int to) {}
   }

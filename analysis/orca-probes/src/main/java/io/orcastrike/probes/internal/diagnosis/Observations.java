@@ -145,7 +145,12 @@ public class Observations implements Analysis {
 
       @Override
       public void refused(Instant time) {
-        recorder.set(Outages.metric(source), time, time, 1);
+        recorder.set(Outages.refusing(source), time, time, 1);
+      }
+
+      @Override
+      public void unanswered(Instant from, Instant to) {
+        recorder.set(Outages.silent(source), from, to, 1);
       }
 
       @Override

@@ -1,6 +1,6 @@
 package io.orcastrike.probes.internal.diagnosis;
 
-import io.orcastrike.probes.internal.diagnosis.Link.Refusing.Period;
+import io.orcastrike.probes.internal.diagnosis.Link.Outage.Period;
 import io.orcastrike.result.Finding;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.TargetSeries;
@@ -10,10 +10,13 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Finds the times in which a database refused connections while requests were slow or failed. The
- * threads only show symptoms then, so no other cause is sought in those seconds.
+ * Finds the times in which a database refused connections or did not answer, while requests were
+ * slow or failed. The threads only show symptoms then, so no other cause is sought in those
+ * seconds.
  */
 final class Outages {
+  private static final String SILENT = "database_silent";
+
   /** A pool backs off between its attempts to connect, and then has a backlog. */
   private static final int AFTERMATH_SECONDS = 10;
 
@@ -22,9 +25,13 @@ final class Outages {
 
   private final SlowSeconds seconds;
   private final List<CandidateFinding> findings = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
 
   /** The seconds that were slow, or in which many requests failed. */
   private final BitSet troubled = new BitSet();
+
+  /** The other seconds in which requests ended. */
+  private final BitSet calm = new BitSet();
 
   private final BitSet explained = new BitSet();
 
@@ -32,23 +39,38 @@ final class Outages {
     this.seconds = seconds;
     for (LoadSlot slot : seconds.load()) {
       troubled.set(slot.fromSecond(), slot.toSecond(), SlowSeconds.oftenFailed(slot));
+      calm.set(slot.fromSecond(), slot.toSecond(), slot.requests() > 0);
     }
     seconds.slow().forEach(it -> troubled.set(it.slot().fromSecond(), it.slot().toSecond()));
+    calm.andNot(troubled);
     series.stream()
         .filter(one -> one.metric().cause() == Finding.Kind.DATABASE_OUTAGE)
         .forEach(one -> add(one, namesDatabases ? one.metric().source() : ""));
   }
 
   /** Returns the series that has a value only while a database refuses connections. */
-  static TargetMetric metric(String source) {
+  static TargetMetric refusing(String source) {
     return new TargetMetric(
             source, "database_refusing", TargetMetric.Kind.NUMBER, "refusing connections")
         .withCause(Finding.Kind.DATABASE_OUTAGE);
   }
 
-  private void add(TargetSeries refusals, String name) {
-    List<Period> periods = periods(refusals);
-    periods.removeIf(it -> troubled.get(it.from(), it.to() + SLACK_SECONDS).isEmpty());
+  /** Returns the series that has a value only while a database does not answer. */
+  static TargetMetric silent(String source) {
+    return new TargetMetric(source, SILENT, TargetMetric.Kind.NUMBER, "not answering")
+        .withCause(Finding.Kind.DATABASE_OUTAGE);
+  }
+
+  private void add(TargetSeries outages, String name) {
+    boolean wasSilent = outages.metric().isNamed(SILENT);
+    List<Period> all = periods(outages);
+    List<Period> periods = all.stream().filter(it -> wasFelt(it, wasSilent)).toList();
+    if (wasSilent && periods.size() < all.size()) {
+      List<Period> others = all.stream().filter(it -> !periods.contains(it)).toList();
+      warnings.add(
+          Sentences.outage(new Link.Outage(name, true, others, false))
+              + ", so Orca saw none of its sessions then; requests did not seem to wait for it");
+    }
     if (periods.isEmpty()) {
       return;
     }
@@ -59,10 +81,19 @@ final class Outages {
     boolean wereSlow = own.stream().anyMatch(seconds.isSlow());
     findings.add(
         new CandidateFinding(
-            refusals.metric(),
-            List.of(new Link.Refusing(name, periods, wereSlow)),
+            outages.metric(),
+            List.of(new Link.Outage(name, wasSilent, periods, wereSlow)),
             (double) own.cardinality() / troubled.cardinality(),
             new CandidateFinding.Blame(Finding.Kind.DATABASE_OUTAGE, "")));
+  }
+
+  /**
+   * Tells whether the requests felt an outage. A refusal is the database's own word. Silence may be
+   * a fault of the probe's network alone, so it must have troubled most of its seconds.
+   */
+  private boolean wasFelt(Period outage, boolean wasSilent) {
+    int felt = troubled.get(outage.from(), outage.to() + SLACK_SECONDS).cardinality();
+    return felt > (wasSilent ? calm.get(outage.from(), outage.to()).cardinality() : 0);
   }
 
   private static List<Period> periods(TargetSeries series) {
@@ -83,7 +114,15 @@ final class Outages {
     return calm + SLACK_SECONDS < seconds.load().getLast().toSecond() ? calm : usual;
   }
 
-  /** Returns a finding for each database. Its share is that of the troubled seconds. */
+  /** Returns a warning for each database that was silent, but is not blamed for that. */
+  List<String> warnings() {
+    return warnings;
+  }
+
+  /**
+   * Returns a finding for each database and kind of outage. Its share is that of the troubled
+   * seconds.
+   */
   List<CandidateFinding> findings() {
     return findings;
   }

@@ -182,8 +182,8 @@ final class Sentences {
               unused(it.pool())
                   + " for a time, so the server behind them may have been down, or a job kept"
                   + " them");
-      case Link.Refusing it ->
-          List.of(refusing(it), "while requests " + (it.wereSlow() ? "were slow" : "failed"));
+      case Link.Outage it ->
+          List.of(outage(it), "while requests " + (it.wereSlow() ? "were slow" : "failed"));
       case Link.Pinned it ->
           concat(
               List.of(it.threads().site().label() + " pinned virtual threads"),
@@ -203,10 +203,11 @@ final class Sentences {
             pool.users() < NOTABLE ? "no thread was" : "few threads were", lent(pool.waiting()));
   }
 
-  private static String refusing(Link.Refusing database) {
-    return "the database %srefused connections %s%s"
+  static String outage(Link.Outage database) {
+    return "the database %s%s %s%s"
         .formatted(
             database.name().isEmpty() ? "" : database.name() + " ",
+            database.wasSilent() ? "did not answer" : "refused connections",
             database.periods().stream()
                 .limit(MAX_NAMED)
                 .map(

@@ -26,12 +26,8 @@ public final class DatabasePoller implements AutoCloseable {
   /** The states of a connection that failed or broke, and of a server that stops or starts. */
   private static final Set<String> DOWN = Set.of("08001", "08006", "57P01", "57P02", "57P03");
 
-  /** The errors that an overloaded server or the network can cause as well. */
-  private static final Set<ConnectionError.Kind> UNCLEAR =
-      Set.of(
-          ConnectionError.Kind.UNKNOWN_HOST,
-          ConnectionError.Kind.CONNECT_TIMEOUT,
-          ConnectionError.Kind.READ_TIMEOUT);
+  private static final Set<ConnectionError.Kind> TIMEOUTS =
+      Set.of(ConnectionError.Kind.CONNECT_TIMEOUT, ConnectionError.Kind.READ_TIMEOUT);
 
   private final DatabaseAddress address;
   private final Recorder recorder;
@@ -45,6 +41,7 @@ public final class DatabasePoller implements AutoCloseable {
   // Used by that thread only.
   private final StatementReader statements;
   private final SessionReader sessions;
+  private final Silence silence;
   private Optional<String> obstacle = Optional.empty();
   private int readings;
   private int failures;
@@ -60,6 +57,7 @@ public final class DatabasePoller implements AutoCloseable {
     this.database = database;
     statements = new StatementReader(database);
     sessions = new SessionReader(database, statements);
+    silence = new Silence(database::unanswered);
   }
 
   /** Starts reading, and waits briefly for the first reading, from which statements count. */
@@ -99,7 +97,7 @@ public final class DatabasePoller implements AutoCloseable {
       do {
         mayRetry = connectAndPoll();
         tried.countDown();
-      } while (mayRetry && !closing.await(isDown ? 250 : 1_000, MILLISECONDS));
+      } while (mayRetry && !closing.await(isDown || silence.lasts() ? 250 : 1_000, MILLISECONDS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) { // may quote the server, so it must not be printed as it is
@@ -116,15 +114,18 @@ public final class DatabasePoller implements AutoCloseable {
   private boolean connectAndPoll() throws InterruptedException {
     boolean isConnected = false;
     boolean isAfterLoad = false;
+    Instant asked = Instant.now();
     try (Statistics statistics = new Statistics(address.connect())) {
       isConnected = true;
       database.sized(statistics.tables());
+      silence.answered(asked, Instant.now());
       readStatements(statistics);
       tried.countDown();
       // At random times, so as not to fall in step with a steady load.
       for (int tick = 1;
           !closing.await(ThreadLocalRandom.current().nextLong(250, 750), MILLISECONDS);
           tick++) {
+        asked = Instant.now();
         sessions.read(statistics);
         if (tick % 2 == 0) {
           readStatements(statistics);
@@ -139,17 +140,27 @@ public final class DatabasePoller implements AutoCloseable {
       failure = explain(e, state);
       // A test may start its database late, and stop it after the load.
       if (readings > 0 && !isAfterLoad) {
-        boolean isOutage =
-            DOWN.contains(state)
-                && ConnectionError.of(e).filter(it -> UNCLEAR.contains(it.kind())).isEmpty();
-        isDown |= isOutage;
-        if (!isOutage) {
-          failures++;
-        } else if (!isConnected) {
-          database.refused(Instant.now());
-        }
+        noteFailure(e, state, asked, isConnected);
       }
       return !state.startsWith("28");
+    }
+  }
+
+  private void noteFailure(SQLException error, String state, Instant asked, boolean isConnected) {
+    Optional<ConnectionError.Kind> kind = ConnectionError.of(error).map(ConnectionError::kind);
+    Instant now = Instant.now();
+    if (kind.filter(TIMEOUTS::contains).isPresent()) {
+      silence.timedOut(asked, now);
+      return;
+    }
+    silence.answered(asked, now);
+    if (!DOWN.contains(state) || kind.equals(Optional.of(ConnectionError.Kind.UNKNOWN_HOST))) {
+      failures++;
+    } else {
+      isDown = true;
+      if (!isConnected) {
+        database.refused(now);
+      }
     }
   }
 
@@ -163,13 +174,14 @@ public final class DatabasePoller implements AutoCloseable {
   }
 
   private void warn() {
+    int failed = failures + silence.unconfirmed();
     obstacle.ifPresent(reason -> recorder.warn("no statements: " + reason));
     if (readings == 0) {
       recorder.warn("no data: " + failure);
     } else if (isDown) {
       recorder.warn("lost the connection, and could not connect again: " + failure);
-    } else if (failures > 0) {
-      recorder.warn("%s failed: %s".formatted(Formats.plural(failures, "reading"), failure));
+    } else if (failed > 0) {
+      recorder.warn("%s failed: %s".formatted(Formats.plural(failed, "reading"), failure));
     } else if (obstacle.isEmpty() && !statements.sawAny()) {
       recorder.warn("no statement completed; check that the target uses this database");
     }

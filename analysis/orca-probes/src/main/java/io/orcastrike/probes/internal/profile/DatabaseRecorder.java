@@ -23,6 +23,9 @@ public interface DatabaseRecorder {
   /** Records that the database, which had been reached before, refused a connection. */
   void refused(Instant time);
 
+  /** Records that the database, which had been reached before, did not answer during a period. */
+  void unanswered(Instant from, Instant to);
+
   /** Records the rows of each table. The last call counts. */
   void sized(Map<String, Long> tables);
 

@@ -72,6 +72,41 @@ class OutagesTest {
         .satisfies(it -> assertThat(it.text()).contains("been down").doesNotContain("leak"));
   }
 
+  @Test
+  void namesADatabaseThatDidNotAnswerWhileRequestsWereSlow() {
+    IntPredicate frozen = s -> s >= 5 && s < 20;
+    Diagnosis diagnosis = silent(starved(frozen), frozen);
+
+    assertThat(diagnosis.findings())
+        .singleElement()
+        .returns(Kind.DATABASE_OUTAGE, Finding::kind)
+        .returns(
+            "the database did not answer from 00:05 to 00:20\nwhile requests were slow",
+            Finding::text);
+    assertThat(diagnosis.warnings()).isEmpty();
+  }
+
+  @Test
+  void onlyWarnsOfSilenceWhileRequestsWereFine() {
+    Diagnosis diagnosis = silent(starved(_ -> false), s -> s >= 5 && s < 20);
+
+    assertThat(diagnosis.findings()).isEmpty();
+    assertThat(diagnosis.warnings().toString()).contains("did not answer from 00:05 to 00:20");
+  }
+
+  @Test
+  void keepsTheCauseOfAShortPeakInALongSilence() {
+    assertThat(silent(starved(s -> s >= 12 && s < 18), s -> s >= 5).findings())
+        .extracting(Finding::kind)
+        .containsExactly(Kind.CONNECTION_POOL);
+  }
+
+  private static Diagnosis silent(TargetModel target, IntPredicate when) {
+    return target
+        .series(Outages.silent("db"), "database_silent", s -> when.test(s) ? 1 : Double.NaN)
+        .diagnosis(true);
+  }
+
   /** Returns a target whose requests wait, in some seconds, for a pool that no thread uses. */
   private static TargetModel starved(IntPredicate when) {
     return new TargetModel(time -> when.test((int) time) ? 0.9 : 0.005)
@@ -81,7 +116,7 @@ class OutagesTest {
 
   private static List<Finding> refusing(TargetModel target, IntPredicate when) {
     return target
-        .series(Outages.metric("db"), "refusing", s -> when.test(s) ? 1 : Double.NaN)
+        .series(Outages.refusing("db"), "refusing", s -> when.test(s) ? 1 : Double.NaN)
         .findings(true);
   }
 }
