@@ -132,6 +132,7 @@ public final class RunAnswer {
     List<String> lines = subject(report);
     lines.addAll(Texts.few(report.info().load()));
     lines.addAll(new DisruptionWording(report).ofBegun());
+    lines.addAll(DatabaseRecovery.lines(report));
     boolean endedEarly =
         report.iterationTotals().notReached() > 0
             || (report.validity() == Validity.PARTIAL
