@@ -69,7 +69,7 @@ final class Outages {
       List<Period> others = all.stream().filter(it -> !periods.contains(it)).toList();
       warnings.add(
           Sentences.outage(new Link.Outage(name, true, others, false))
-              + ", so Orca saw none of its sessions then; requests did not seem to wait for it");
+              + ", so its sessions in that time are missing");
     }
     if (periods.isEmpty()) {
       return;

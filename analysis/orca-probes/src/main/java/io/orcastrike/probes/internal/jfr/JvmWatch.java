@@ -298,15 +298,11 @@ public final class JvmWatch implements AutoCloseable {
           "the process ended at %s%s; to follow a restart, name the JVM by its URL or its JMX port"
               .formatted(since, Gaps.COSTS_UNKNOWN));
     } else {
-      recorder.missed(
-          "%s at %s%s: %s"
-              .formatted(
-                  isConnected
-                      ? "the recording ended early,"
-                      : "lost the connection for the rest of the run",
-                  since,
-                  Gaps.COSTS_UNKNOWN,
-                  why.reason()));
+      String lead =
+          isConnected
+              ? "the recording ended early, at " + since
+              : "lost the connection at %s, and could not connect again".formatted(since);
+      recorder.missed(lead + Gaps.COSTS_UNKNOWN + ": " + why.reason());
     }
   }
 

@@ -87,8 +87,8 @@ class JvmWatchTest {
   @Test
   void saysThatTheServiceDidNotReturn() throws Exception {
     assertThat(warningAfterKill(jvm(), "http://127.0.0.1:" + port))
-        .startsWith("lost the connection for the rest of the run")
-        .contains("costs per iteration are unknown");
+        .startsWith("lost the connection at")
+        .contains("could not connect again", "costs per iteration are unknown");
   }
 
   @Test

@@ -72,15 +72,18 @@ final class DatabaseRecovery {
   private static String text(String name, Point last, long earliest, long latest) {
     int back = last.toSecond();
     boolean isExact = back - last.fromSecond() == 1;
-    String later = Formats.duration(Duration.ofSeconds(earliest - back)) + " later";
-    String service;
-    if (earliest == back) {
-      service = (earliest == latest ? "at " : "by ") + Formats.clock(latest);
-    } else {
-      service = isExact && earliest == latest ? later : "at least " + later;
+    String database =
+        "the database %swas back %s %s".formatted(name, isExact ? "at" : "by", Formats.clock(back));
+    if (latest == back) {
+      return database + ", and so was the service";
+    } else if (earliest == back) {
+      return database + ", and the service by " + Formats.clock(latest);
     }
-    return "the database %swas back %s %s, and the service %s"
-        .formatted(name, isExact ? "at" : "by", Formats.clock(back), service);
+    return "%s, and the service %s%s later"
+        .formatted(
+            database,
+            isExact && earliest == latest ? "" : "at least ",
+            Formats.duration(Duration.ofSeconds(earliest - back)));
   }
 
   private static boolean isOutage(TargetSeries series) {

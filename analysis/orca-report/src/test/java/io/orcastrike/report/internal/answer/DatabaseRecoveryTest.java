@@ -26,7 +26,7 @@ class DatabaseRecoveryTest {
     assertThat(lines(BACK_AT_40, back(63, 63)))
         .containsExactly("the database was back at 00:40, and the service 23 s later");
     assertThat(lines(BACK_AT_40, back(40, 40)))
-        .containsExactly("the database was back at 00:40, and the service at 00:40");
+        .containsExactly("the database was back at 00:40, and so was the service");
   }
 
   @Test
@@ -52,6 +52,8 @@ class DatabaseRecoveryTest {
   void givesABoundIfEitherTimeIsARange() {
     assertThat(lines(BACK_AT_40, back(50, 63)))
         .containsExactly("the database was back at 00:40, and the service at least 10 s later");
+    assertThat(lines(BACK_AT_40, back(40, 63)))
+        .containsExactly("the database was back at 00:40, and the service by 01:03");
     assertThat(lines(database("db", 4, 40, 4), back(63, 63)))
         .containsExactly("the database was back by 00:40, and the service at least 23 s later");
   }
