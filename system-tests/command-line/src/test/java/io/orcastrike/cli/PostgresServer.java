@@ -1,6 +1,7 @@
 package io.orcastrike.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.fixtures.FreePort;
@@ -64,6 +65,18 @@ final class PostgresServer implements AutoCloseable {
 
   void restart() throws IOException {
     run("pg_ctl", "restart", "-D", "data", "-l", "log", "-m", "immediate");
+  }
+
+  /** Sends a signal such as {@code STOP} to all processes of the server. */
+  void signal(String name) throws IOException {
+    long pid = Long.parseLong(Files.readAllLines(folder.resolve("data/postmaster.pid")).getFirst());
+    kill(name, Stream.of(pid)); // first, so that it starts no further process
+    kill(name, ProcessHandle.of(pid).orElseThrow().children().map(ProcessHandle::pid));
+  }
+
+  private static void kill(String signal, Stream<Long> pids) throws IOException {
+    String command = "kill -" + signal + pids.map(pid -> " " + pid).collect(joining());
+    new ProcessBuilder("sh", "-c", command).start().onExit().join();
   }
 
   /** Stops the server in one of pg_ctl's modes, until {@link #restart}. */

@@ -10,6 +10,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.orcastrike.api.Disruption;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
@@ -287,6 +288,62 @@ class PostgresTest {
         .contains("typo")
         .doesNotContainIgnoringCase("database", "connection", "refused");
     assertThat(warnings(report)).doesNotContain("jdbc:");
+  }
+
+  @Test
+  void namesAFrozenDatabase() throws Exception {
+    RunReport report =
+        disrupted(
+            () -> {
+              server.signal("STOP");
+              try {
+                Thread.sleep(12_000);
+              } finally {
+                server.signal("CONT");
+              }
+            });
+
+    assertThat(report.findings())
+        .extracting(Finding::culprit)
+        .singleElement()
+        .asString()
+        .matches("the database did not answer from 00:0[234] to 00:1[567]");
+    assertThat(warnings(report)).doesNotContain("jdbc:");
+  }
+
+  @Test
+  void splitsTheRecoveryOfAPass() throws Exception {
+    RunReport report =
+        disrupted(
+            () -> {
+              server.execute(database, "alter table pets rename to away");
+              server.stop("fast");
+              Thread.sleep(2_000);
+              server.restart();
+              Thread.sleep(4_000);
+              server.execute(database, "alter table away rename to pets");
+            });
+
+    assertThat(TextSummary.of(report).text())
+        .contains("PASSED")
+        .containsPattern("the database was back at 00:\\d+, and the service \\d+ s later");
+  }
+
+  /** Returns a run with a disruption at 00:02, which may last 18 s. */
+  private RunReport disrupted(Disruption code) throws Exception {
+    Plan plan =
+        Plan.named("shop")
+            .load("load", arrivalRate(perSecond(3)).hold(ofSeconds(30)))
+            .scenario("visit", it -> it.step("read", () -> readPets(it)))
+            .disrupt("trouble", ofSeconds(2), code)
+            .threshold(recovery("trouble").below(ofSeconds(18)))
+            .threshold(p95().below(ofSeconds(2)))
+            .build();
+    return Orca.test(() -> _ -> plan)
+        .maxLag(ofMinutes(1))
+        .probe(PostgresProbe.of(server.url(database, "monitor")))
+        .start()
+        .await();
   }
 
   @Test
