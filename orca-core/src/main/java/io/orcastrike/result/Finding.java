@@ -121,7 +121,10 @@ public interface Finding {
     STATEMENT,
     /** An SQL statement that waited for a lock in the database. */
     DATABASE_LOCK,
-    /** A database that refused connections. The share is that of the slow or failing seconds. */
+    /**
+     * A database that refused connections, or did not answer. The share is that of the slow or
+     * failing seconds.
+     */
     DATABASE_OUTAGE,
     /** Anything else that a probe measures. */
     OTHER

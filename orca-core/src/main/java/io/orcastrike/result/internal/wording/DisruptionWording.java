@@ -105,15 +105,25 @@ public record DisruptionWording(RunReport report) {
         : "did not recover from %s within %s".formatted(name, Formats.duration(disruption.limit()));
   }
 
-  private static String recovered(DisruptionResult disruption, String only) {
+  /**
+   * Returns the shortest recovery time that an answer gives, for a service that is back. A range of
+   * one second is left out, unless the limit lies within it.
+   */
+  public static Duration earliestRecovery(DisruptionResult disruption) {
     Duration time = disruption.recoveryTime().orElseThrow();
     Duration least = disruption.minRecoveryTime().orElse(time);
-    boolean spansLimit = only.isEmpty() && time.compareTo(disruption.limit()) >= 0;
-    boolean isRange = time.minus(least).toSeconds() > (spansLimit ? 0 : 1);
+    boolean spansLimit =
+        least.compareTo(disruption.limit()) < 0 && time.compareTo(disruption.limit()) >= 0;
+    return spansLimit || time.minus(least).toSeconds() > 1 ? least : time;
+  }
+
+  private static String recovered(DisruptionResult disruption, String only) {
+    Duration time = disruption.recoveryTime().orElseThrow();
+    Duration least = earliestRecovery(disruption);
     return "recovered %s%s%s after %s began (limit%s %s)"
         .formatted(
             only,
-            isRange ? "between %s and ".formatted(Formats.duration(least)) : "",
+            least.compareTo(time) < 0 ? "between %s and ".formatted(Formats.duration(least)) : "",
             Formats.duration(time),
             quote(disruption.name()),
             !only.isEmpty() && time.equals(disruption.limit()) ? " below" : "",

@@ -35,6 +35,7 @@ class CodecTest {
           "/message/last",
           "/message/last/held",
           "/message/overrides/thresholds/0/subject",
+          "/message/overrides/thresholds/0/during",
           "/message/overrides/thresholds/0/anomaly",
           "/message/overrides/thresholds/0/percent",
           "/message/overrides/thresholds/0/scenario",

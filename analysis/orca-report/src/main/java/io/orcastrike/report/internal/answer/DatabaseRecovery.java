@@ -6,6 +6,7 @@ import io.orcastrike.result.Finding;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.TargetSeries;
 import io.orcastrike.result.TargetSeries.Point;
+import io.orcastrike.result.internal.wording.DisruptionWording;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,8 +41,7 @@ final class DatabaseRecovery {
     }
     long start = disruption.start().toSeconds();
     long latest = disruption.recoveredAt().get().toSeconds();
-    long lastTrouble = start + disruption.minRecoveryTime().orElse(Duration.ZERO).toSeconds();
-    long earliest = latest - lastTrouble > 1 ? lastTrouble : latest; // as in the first line
+    long earliest = start + DisruptionWording.earliestRecovery(disruption).toSeconds();
     List<Down> outages =
         series.stream()
             .filter(DatabaseRecovery::isOutage)
