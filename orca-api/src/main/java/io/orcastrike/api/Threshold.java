@@ -253,9 +253,10 @@ public final class Threshold {
    * errorRate().atMost(0).during("deploy")  // no request may fail
    * }</pre>
    *
-   * <p>It replaces no default, and does not define the {@linkplain Metric#recovery recovery}. A run
-   * that skips the disruption skips this threshold too. It cannot be combined with {@link #from} or
-   * {@link #until}.
+   * <p>Requests that begin in the period, end after it, and break such a threshold on times or
+   * errors delay the {@linkplain Metric#recovery recovery} instead. It replaces no default, and a
+   * run that skips the disruption skips it too. It cannot be combined with {@link #from} or {@link
+   * #until}.
    *
    * @param disruption the name of one of the plan's disruptions
    */

@@ -3,6 +3,7 @@ package io.orcastrike.result;
 import io.orcastrike.api.Experimental;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -79,6 +80,12 @@ public interface DisruptionResult {
    * leaves out. Results before format 13 have none.
    */
   List<ConnectionResult> excusedConnections();
+
+  /**
+   * Returns the counters of its excused period, which {@link RunReport#counters} leaves out.
+   * Results before format 13 have none.
+   */
+  Map<String, Long> excusedCounters();
 
   /** Tells whether its code was called. */
   default boolean hasBegun() {

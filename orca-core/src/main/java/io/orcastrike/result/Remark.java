@@ -124,7 +124,7 @@ public sealed interface Remark {
    *
    * @param broken the kind of the threshold that it broke
    * @param subject the name of that threshold's check or custom metric; may be empty
-   * @param beganEarlier whether it had broken such a threshold since before the disruption
+   * @param beganEarlier whether it had broken that threshold since before the disruption
    */
   @Experimental
   record LastTrouble(Threshold.Kind broken, String subject, boolean beganEarlier)

@@ -1457,6 +1457,16 @@ class GalleryTest {
   }
 
   @Test
+  void givesTheRangeOfARecoveryThatUsersPausedThrough() throws Exception {
+    plan.load("buyers", users(6).hold(ofSeconds(70)).pauseBetween(ofSeconds(22), ofSeconds(22)))
+        .scenario("buy", it -> call(it, "pay", 20, run.millis() / 10_000 == 2 ? 502 : 200))
+        .disrupt("restart", ofSeconds(10), () -> {})
+        .threshold(recovery("restart").below(ofSeconds(20)));
+
+    assertAnswer("inconclusive-recovery", report());
+  }
+
+  @Test
   void failsOnLostWrites() throws Exception {
     buyers().scenario("buy", this::buy);
     ThresholdResult lost =

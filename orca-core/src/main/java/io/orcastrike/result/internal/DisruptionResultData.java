@@ -6,8 +6,11 @@ import io.orcastrike.result.DisruptionResult;
 import io.orcastrike.result.Stats;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The implementation of {@link DisruptionResult}. */
 @RecordBuilder
@@ -26,12 +29,14 @@ public record DisruptionResultData(
     Optional<Duration> failedUntil,
     Stats excused,
     List<CheckResult> excusedChecks,
-    List<ConnectionResult> excusedConnections)
+    List<ConnectionResult> excusedConnections,
+    Map<String, Long> excusedCounters)
     implements DisruptionResult {
-  /** Copies the lists. */
+  /** Copies the collections. */
   public DisruptionResultData {
     excusedChecks = List.copyOf(excusedChecks);
     excusedConnections = List.copyOf(excusedConnections);
+    excusedCounters = Collections.unmodifiableMap(new TreeMap<>(excusedCounters));
   }
 
   /** Returns a builder with the required values set. The rest is empty or zero. */

@@ -162,8 +162,7 @@ class FindTest {
     write("", "");
     refused("no threshold to search for: the plan defines none");
     refused(
-        "no threshold to search for: a search skips disruptions, and with them the thresholds on a"
-            + " recovery",
+        "no threshold to search for: a search skips disruptions, and with them their thresholds",
         "--threshold",
         "recovery(restart) < 20 s");
     refused(

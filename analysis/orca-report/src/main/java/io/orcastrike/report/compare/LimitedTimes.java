@@ -44,7 +44,7 @@ record LimitedTimes(RunReport run) {
   /** Returns the lowest upper limit of each custom distribution that has one, by name. */
   Map<String, Double> distributions() {
     return run.thresholds().stream()
-        .filter(each -> each.kind() == Threshold.Kind.DISTRIBUTION)
+        .filter(each -> each.kind() == Threshold.Kind.DISTRIBUTION && each.during().isEmpty())
         .filter(each -> !each.comparison().isMinimum())
         .collect(
             Collectors.toMap(
@@ -56,7 +56,7 @@ record LimitedTimes(RunReport run) {
 
   private Stream<ThresholdResult> inScenario(String scenario) {
     return run.thresholds().stream()
-        .filter(each -> each.kind() == Threshold.Kind.LATENCY)
+        .filter(each -> each.kind() == Threshold.Kind.LATENCY && each.during().isEmpty())
         .filter(each -> each.scenario().map(scenario::equals).orElse(true))
         .flatMap(ThresholdResults::byRequest);
   }

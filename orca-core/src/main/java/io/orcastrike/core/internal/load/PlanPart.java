@@ -14,7 +14,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,14 +122,21 @@ public final class PlanPart {
         scenario.feeders().forEach(copy::feed);
       }
     }
-    Predicate<String> stays =
-        name -> thresholds.stream().anyMatch(it -> it.metric().equals(Metric.recovery(name)));
-    thresholds.stream().filter(it -> it.during().stream().allMatch(stays)).forEach(copy::threshold);
+    List<String> skipped =
+        Inspection.disruptions(whole).stream()
+            .map(Inspection.PlannedDisruption::name)
+            .filter(
+                name ->
+                    thresholds.stream().noneMatch(it -> it.metric().equals(Metric.recovery(name))))
+            .toList();
+    thresholds.stream()
+        .filter(it -> it.during().filter(skipped::contains).isEmpty())
+        .forEach(copy::threshold);
     Inspection.verifications(whole)
         .forEach(each -> copy.verify(each.ledger(), each.deadline(), each.reader()));
     Inspection.finalChecks(whole).forEach(each -> copy.finalCheck(each.name(), each.body()));
     for (Inspection.PlannedDisruption each : Inspection.disruptions(whole)) {
-      if (stays.test(each.name())) {
+      if (!skipped.contains(each.name())) {
         copy.disrupt(each.name(), each.start(), each.body());
       }
     }

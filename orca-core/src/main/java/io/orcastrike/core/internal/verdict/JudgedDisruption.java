@@ -41,19 +41,22 @@ final class JudgedDisruption {
   /** When its code began, and how it ended. */
   private final List<DisruptionEvent> events = new ArrayList<>();
 
-  /** The kinds of thresholds that were failing at its start, and since which second. */
-  private Map<Kind, Integer> failingBefore = Map.of();
+  /** What was failing at its start, and since which second. */
+  private Map<Criterion, Integer> failingBefore = Map.of();
 
   /** Whether a drone reported seconds inside and outside the excused period as one. */
   private boolean isBlurred;
+
+  /** Whether any request ended in the excused period. */
+  private boolean hadRequests;
 
   JudgedDisruption(PlannedDisruption planned, Threshold threshold, Span span, Duration maxLag) {
     this.planned = planned;
     this.threshold = threshold;
     this.span = span;
     this.maxLag = maxLag;
-    this.measured = new RecoveryTrack(span);
-    this.bestCase = new RecoveryTrack(span);
+    this.measured = new RecoveryTrack(planned.name(), span);
+    this.bestCase = new RecoveryTrack(planned.name(), span);
   }
 
   RecoveryTrack measured() {
@@ -78,6 +81,7 @@ final class JudgedDisruption {
     int to = Math.max(second.end(), second.counts().to());
     int inside = Math.min(to, span.until()) - Math.max(from, span.from());
     isBlurred |= inside > 0 && to - from - inside > 1;
+    hadRequests |= inside > 0 && second.measured().count() > 0;
   }
 
   private DisruptionResult.State state() {
@@ -193,7 +197,7 @@ final class JudgedDisruption {
   private ThresholdResultDataBuilder explained(
       ThresholdResultDataBuilder result, Trouble last, Measurements run) {
     // The last second before the start is left out, since a drone's clock can be a little off.
-    int earlier = failingBefore.getOrDefault(last.metric().kind(), span.from());
+    int earlier = failingBefore.getOrDefault(last.broken(), span.from());
     boolean beganEarlier = earlier < span.from() - 1;
     Stretch trouble =
         new Stretch(beganEarlier ? earlier : span.from(), span.from() + measured.seconds());
@@ -221,9 +225,12 @@ final class JudgedDisruption {
   }
 
   /** Returns why a threshold that applies during it cannot be judged, if it cannot. */
-  Optional<Remark> doubtOfPeriod() {
+  Optional<Remark> doubtOfPeriod(ThresholdResult during) {
     if (!hasBegun()) {
       return Optional.of(new Remark.NotBegun());
+    }
+    if (during.state() == State.NO_DATA && !hadRequests) { // as when all users pause
+      return Optional.of(new Remark.NotMeasured());
     }
     return isBlurred ? Optional.of(new Remark.DataMissing()) : Optional.empty();
   }
@@ -235,12 +242,12 @@ final class JudgedDisruption {
    * return as the service may take to recover.
    */
   boolean mayHaveBroken(ThresholdResult other) {
-    if (!hasBegun()) {
+    long from = other.period().map(it -> it.from().toSeconds()).orElse((long) span.from());
+    if (!hasBegun() || from < span.from()) {
       return false;
     }
-    long from = other.period().map(it -> it.from().toSeconds()).orElse((long) span.from());
-    if (!hasReturned() || from < span.from()) {
-      return from >= span.from();
+    if (!hasReturned()) {
+      return true;
     }
     boolean wasOutside =
         passes(measured.seconds()) ? overran() : passes(measured.seconds() - lateSeconds());

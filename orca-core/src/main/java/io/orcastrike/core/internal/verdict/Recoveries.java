@@ -66,8 +66,8 @@ public final class Recoveries {
       }
     }
     int firstStart = spans.isEmpty() ? 0 : spans.getFirst().from();
-    this.asMeasured = new TroubleFinder(run.plan(), firstStart, false);
-    this.atBest = new TroubleFinder(run.plan(), firstStart, true);
+    this.asMeasured = new TroubleFinder(run, firstStart, false);
+    this.atBest = new TroubleFinder(run, firstStart, true);
   }
 
   /** Adds a second, with all that ended in it. Call once for each, in order. */
@@ -119,6 +119,7 @@ public final class Recoveries {
                   .excused(excused.measured())
                   .excusedChecks(order.apply(excused.whole().checks()))
                   .excusedConnections(excused.whole().connections())
+                  .excusedCounters(excused.whole().counters())
                   .build());
         });
     return all.stream().sorted(Comparator.comparing(DisruptionResult::start)).toList();
@@ -148,7 +149,7 @@ public final class Recoveries {
    */
   public ThresholdResult withoutBlame(ThresholdResult result) {
     Optional<Remark> doubt =
-        result.during().map(byName::get).flatMap(JudgedDisruption::doubtOfPeriod);
+        result.during().map(byName::get).flatMap(it -> it.doubtOfPeriod(result));
     boolean mayBeBlameless =
         result.state() == State.FAILED
             && !VerdictRules.isOfData(result)

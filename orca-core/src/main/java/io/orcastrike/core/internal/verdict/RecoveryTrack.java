@@ -26,6 +26,7 @@ import java.util.function.Function;
  * <p>Used by one thread at a time.
  */
 final class RecoveryTrack {
+  private final String disruption;
   private final Span excused;
   private final Awaited awaited = new Awaited();
   private State state = new Untroubled(-1);
@@ -61,7 +62,8 @@ final class RecoveryTrack {
     }
   }
 
-  RecoveryTrack(Span excused) {
+  RecoveryTrack(String disruption, Span excused) {
+    this.disruption = disruption;
     this.excused = excused;
   }
 
@@ -107,6 +109,11 @@ final class RecoveryTrack {
   }
 
   private boolean isOwn(Trouble trouble, int now, int nextStart) {
+    Optional<String> during = trouble.broken().threshold().during();
+    boolean outlasted = now >= excused.until() && trouble.began() < excused.until();
+    if (during.isPresent() && !(outlasted && during.get().equals(disruption))) {
+      return false;
+    }
     if (now >= nextStart) { // the next disruption also hits the requests that are under way
       return trouble.began() < Math.min(excused.until(), nextStart - TroubleWatch.WINDOW);
     }
@@ -168,7 +175,7 @@ final class RecoveryTrack {
     List<Trouble> stillFailing(Function<Criterion, Outcome> outcomes, int now) {
       return pending.stream()
           .filter(each -> outcomes.apply(each) == Outcome.FAILED)
-          .map(each -> new Trouble(each.threshold().metric(), Set.of(each), now))
+          .map(each -> new Trouble(each, Set.of(each), now))
           .toList();
     }
 

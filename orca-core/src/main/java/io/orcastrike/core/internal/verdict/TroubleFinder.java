@@ -7,12 +7,12 @@ import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Threshold.Kind;
 import io.orcastrike.api.internal.LeakNames;
+import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Stats;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -37,17 +37,27 @@ final class TroubleFinder {
   private final int firstStart;
   private final boolean isBestCase;
   private final List<Threshold> limits;
+
+  /**
+   * Those on times and errors that apply during a disruption. They cannot judge a request that
+   * begins in the excused period and ends after it, so such a request must delay the recovery.
+   */
+  private final List<Threshold> ofPeriods;
+
   private final Map<List<Object>, TroubleWatch> watches = new HashMap<>();
   private final StallDetector stalls = new StallDetector();
 
   /**
    * Bad cases that ended in a second.
    *
-   * @param metric of the threshold that they broke
    * @param affected what must succeed again
    * @param began the second in which the longest of them began
    */
-  record Trouble(Metric metric, Set<Criterion> affected, int began) {}
+  record Trouble(Criterion broken, Set<Criterion> affected, int began) {
+    Metric metric() {
+      return broken.threshold().metric();
+    }
+  }
 
   /** How some requests, checks or values fared in a second. */
   enum Outcome {
@@ -63,8 +73,8 @@ final class TroubleFinder {
    *
    * @param firstStart the second of the first disruption, until which the service is undisturbed
    */
-  TroubleFinder(Plan plan, int firstStart, boolean isBestCase) {
-    this.plan = plan;
+  TroubleFinder(RunPlan run, int firstStart, boolean isBestCase) {
+    this.plan = run.plan();
     this.firstStart = firstStart;
     this.isBestCase = isBestCase;
     this.limits =
@@ -72,25 +82,32 @@ final class TroubleFinder {
             .filter(Inspection::definesRecovery)
             .filter(it -> it.metric().subject().filter(LeakNames.METRICS::contains).isEmpty())
             .toList();
+    this.ofPeriods =
+        run.thresholds().stream()
+            .filter(it -> it.during().isPresent())
+            .filter(it -> Set.of(Kind.LATENCY, Kind.ERROR_RATE).contains(it.metric().kind()))
+            .toList();
   }
 
   /** Returns the trouble of a second. Call once for each, in order. */
   List<Trouble> add(LoadPeriods periods, GeneratorLag lag) {
     Second second = lag.second();
     Set<TroubleWatch> all = new LinkedHashSet<>();
-    addPlanned(all, second);
+    addPlanned(all, limits, second);
     addDefaultsOnErrors(all, second);
     addDefaultsOnChecks(all, second);
+    addPlanned(all, ofPeriods, second);
     List<Trouble> found = new ArrayList<>();
     for (TroubleWatch watch : all) {
       if (watch.add(second.number(), sample(watch.criterion(), periods, lag))) {
-        found.add(trouble(watch.criterion(), second));
+        found.add(trouble(watch, second));
       }
     }
     for (SeriesCount stalled : stalls.add(periods, lag.all())) {
+      Threshold none = Metric.stalledTime(stalled.key().workload()).atMost(0);
       found.add(
           new Trouble(
-              Metric.stalledTime(stalled.key().workload()),
+              new Criterion(none, Selector.ALL, ANY_REQUEST.reader()),
               Set.of(ANY_REQUEST),
               second.start(stalled.maxMicros())));
     }
@@ -105,12 +122,11 @@ final class TroubleFinder {
     return sample.badCases > 0 ? Outcome.FAILED : Outcome.NONE;
   }
 
-  /** Returns the kinds of thresholds that are failing now, and the second since which each has. */
-  Map<Kind, Integer> failing() {
-    Map<Kind, Integer> since = new EnumMap<>(Kind.class);
+  /** Returns what is failing now, and the second since which each has. */
+  Map<Criterion, Integer> failing() {
+    Map<Criterion, Integer> since = new HashMap<>();
     for (TroubleWatch each : watches.values()) {
-      Kind kind = each.criterion().threshold().metric().kind();
-      each.failingSince().ifPresent(second -> since.merge(kind, second, Math::min));
+      each.failingSince().ifPresent(second -> since.put(each.criterion(), second));
     }
     return since;
   }
@@ -124,8 +140,8 @@ final class TroubleFinder {
                 : measured);
   }
 
-  private void addPlanned(Set<TroubleWatch> all, Second second) {
-    for (Threshold limit : limits) {
+  private void addPlanned(Set<TroubleWatch> all, List<Threshold> planned, Second second) {
+    for (Threshold limit : planned) {
       Selector of = Inspection.selector(limit.metric());
       if (of.scope() == Selector.Scope.EACH_REQUEST) {
         second.select(new Selector(of.scenario(), Optional.empty())).requests().stream()
@@ -199,29 +215,26 @@ final class TroubleFinder {
     return new Criterion(Metric.errorRate().atMost(0), calls, new ShareReader.Errors(calls, true));
   }
 
-  private Trouble trouble(Criterion broken, Second second) {
-    Metric metric = broken.threshold().metric();
+  private Trouble trouble(TroubleWatch watch, Second second) {
+    Criterion broken = watch.criterion();
     Stats calls = second.select(broken.of());
     Set<Criterion> affected = new HashSet<>(Set.of(successOf(broken.of())));
-    return switch (metric.kind()) {
+    return switch (broken.threshold().metric().kind()) {
       case ERROR_RATE -> {
         if (broken.of().step().isEmpty()) {
           addFailedRequests(affected, broken.of(), second);
         }
         yield new Trouble(
-            metric, affected, second.start(calls.failureTimesMicros().max().orElse(0)));
+            broken, affected, second.start(calls.failureTimesMicros().max().orElse(0)));
       }
       case LATENCY ->
           new Trouble(
-              metric,
+              broken,
               affected,
               second.start(calls.includingFailures().timesMicros().max().orElse(0)));
-      // A total has no good cases, so any success shows that the service is back.
+      // If there are no good cases to wait for, any success shows that the service is back.
       default ->
-          new Trouble(
-              metric,
-              Inspection.isTotal(metric.kind()) ? affected : Set.of(broken),
-              second.number());
+          new Trouble(broken, watch.hadGoodCase() ? Set.of(broken) : affected, second.number());
     };
   }
 

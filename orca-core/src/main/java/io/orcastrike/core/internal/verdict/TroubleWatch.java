@@ -34,6 +34,7 @@ final class TroubleWatch {
   private int failingFrom;
 
   private double failingCases;
+  private boolean hadGoodCase;
 
   /** Takes the second of the first disruption, until which the service is undisturbed. */
   TroubleWatch(Criterion criterion, int firstStart) {
@@ -56,6 +57,7 @@ final class TroubleWatch {
     if (sample.total == 0 || !criterion.covers(second)) {
       return false;
     }
+    hadGoodCase |= !isTotal && sample.total > sample.badCases;
     // A service that always has a few bad cases is not still down because of a lone one.
     boolean isLone =
         undisturbed.badCases > 0
@@ -90,7 +92,8 @@ final class TroubleWatch {
     }
     double excess = criterion.reader().excess(sum, criterion.threshold()).orElse(Double.NaN);
     double allowed = (sum.badCases - excess) / sum.total; // not a number for a mean
-    if (allowed > 0.5) { // as for a rare event, so that even a window of only bad cases is no proof
+    // A limit on a rare event allows mostly bad cases, and a window of only those is no proof.
+    if (allowed > 0.5 + NO_SHARE && (usual > 0.5 || undisturbed.total == 0)) {
       return exceeds(sum, allowed, allowed * Math.max(0, 1 - allowed));
     }
     // More than half would be a failure of its own, and must not hide this one.
@@ -108,6 +111,11 @@ final class TroubleWatch {
   private static boolean exceeds(Sample sample, double mean, double variance) {
     return sample.badCases
         > mean * sample.total + BEYOND_CHANCE * Math.sqrt(variance * sample.total);
+  }
+
+  /** Tells whether it has had a good case. A test may record a check only when that fails. */
+  boolean hadGoodCase() {
+    return hadGoodCase;
   }
 
   /** Returns the second since which the threshold has failed without a break, if it has. */

@@ -27,7 +27,7 @@ public record DisruptionWording(RunReport report) {
     if (all.isEmpty()) {
       return Optional.empty();
     }
-    List<String> failures = new ExcusedFailures(report.disruptions()).clauses();
+    List<String> failures = new ExcusedFailures(report.disruptions()).clauses(report.thresholds());
     List<String> clauses = new ArrayList<>();
     String lead = "recovered in time from %s disruptions; ".formatted(all.size());
     if (all.stream().allMatch(it -> it.recoveryTime().equals(Optional.of(Duration.ZERO)))) {
@@ -38,7 +38,7 @@ public record DisruptionWording(RunReport report) {
     } else if (all.size() == 1) {
       lead = recovered(all.getFirst(), "") + "; ";
       recoveries()
-          .filter(it -> !isOfChecks(it)) // the failures name them
+          .filter(it -> !isAmongFailures(it))
           .flatMap(it -> untilRecovery(it).stream())
           .forEach(clauses::add);
     }
@@ -130,19 +130,29 @@ public record DisruptionWording(RunReport report) {
             Formats.duration(disruption.limit()));
   }
 
-  private static boolean isOfChecks(ThresholdResult recovery) {
+  private static boolean isAmongFailures(ThresholdResult recovery) {
     return ThresholdResults.lastTrouble(recovery)
-        .filter(it -> it.broken() == Threshold.Kind.CHECK_RATE)
+        .map(Remark.LastTrouble::broken)
+        .filter(kind -> kind == Threshold.Kind.CHECK_RATE || kind == Threshold.Kind.COUNTER)
         .isPresent();
   }
 
   /** Says what was wrong with a service that did answer. */
   private static Optional<String> untilRecovery(ThresholdResult recovery) {
     return ThresholdResults.lastTrouble(recovery)
+        .filter(it -> recovery.observed().isPresent() || wasAnswering(it))
         .flatMap(DisruptionWording::symptom)
         .map(
             (recovery.observed().isPresent() ? "until then it was %s" : "it was answering, but %s")
                 ::formatted);
+  }
+
+  /** A service that hangs for good shows only in a stall, or in arrivals that are dropped. */
+  static boolean wasAnswering(Remark.LastTrouble trouble) {
+    return switch (trouble.broken()) {
+      case ERROR_RATE, STALLED_TIME, DROPPED -> false;
+      default -> true;
+    };
   }
 
   /** Returns what was wrong with a service, such as {@code too slow}; empty for errors. */

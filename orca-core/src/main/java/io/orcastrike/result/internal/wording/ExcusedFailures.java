@@ -2,6 +2,7 @@ package io.orcastrike.result.internal.wording;
 
 import static io.orcastrike.result.internal.wording.FaultWording.quote;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.ConnectionResult;
@@ -40,13 +41,31 @@ public record ExcusedFailures(List<DisruptionResult> disruptions) {
               .filter(each -> threshold.scenario().stream().allMatch(each.scenario()::equals))
               .mapToLong(ConnectionResult::lost)
               .sum();
+      case COUNTER ->
+          threshold.comparison().isMinimum()
+              ? 0
+              : sum(
+                  each -> each.excusedCounters().getOrDefault(threshold.subject().orElse(""), 0L));
       default -> 0;
     };
   }
 
-  /** Returns a clause for each kind of failure that occurred. */
-  List<String> clauses() {
-    return Stream.concat(ofRequests().stream(), besideRequests().stream()).toList();
+  /**
+   * Returns a clause for each kind of failure that occurred.
+   *
+   * @param thresholds those of the run; a counter counts failures if it has a maximum
+   */
+  List<String> clauses(List<ThresholdResult> thresholds) {
+    Stream<String> counted =
+        thresholds.stream()
+            .filter(it -> it.kind() == Threshold.Kind.COUNTER && leftOutBy(it) > 0)
+            .map(
+                it ->
+                    "the counter %s rose by %s"
+                        .formatted(quote(it.subject().orElse("")), Formats.count(leftOutBy(it))));
+    return Stream.of(ofRequests().stream(), besideRequests().stream(), counted.distinct())
+        .flatMap(clauses -> clauses)
+        .toList();
   }
 
   /** Names the time of those that delayed a recovery, which may go on after an excused period. */

@@ -2,6 +2,7 @@ package io.orcastrike.result.internal.wording;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.DisruptionResult;
 import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Interval;
@@ -91,11 +92,20 @@ public record Period(
             namesItsStart || !beganAtStart(report, result, from, slack)
                 ? Optional.of(from)
                 : Optional.empty(),
-            failed.until().filter(it -> !isNear(it, end)),
+            failed.until().flatMap(it -> withExcused(it, report)).filter(it -> !isNear(it, end)),
             wasOnce && failed.recovered(),
             report.info().peak().with(failed.arrivalRate(), failed.users()),
             stall.filter(it -> wasOnce && isNear(end(it), failed.until().orElse(end))),
             failed.bursts()));
+  }
+
+  /** A failure that seems to end as a disruption begins goes on until the service recovers. */
+  private static Optional<Duration> withExcused(Duration until, RunReport report) {
+    return report.disruptions().stream()
+        .filter(each -> each.hasBegun() && each.start().equals(until))
+        .findFirst()
+        .map(DisruptionResult::recoveredAt)
+        .orElse(Optional.of(until));
   }
 
   /**

@@ -109,8 +109,8 @@ public record ThresholdLabels(ThresholdResult result) {
     }
     if (Breach.isRecovery(result)) {
       return ThresholdResults.lastTrouble(result)
+          .filter(DisruptionWording::wasAnswering)
           .map(it -> Breach.Topic.of(it.broken()))
-          .filter(topic -> topic != Breach.Topic.ERRORS)
           .map(topic -> topic == Breach.Topic.SPEED ? "answering, but too slow" : "still wrong")
           .orElse("not back");
     }

@@ -9,6 +9,7 @@ import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
+import io.orcastrike.result.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -193,9 +194,19 @@ public record Trust(RunReport report) {
               ? "the load was not the one in the plan"
               : Formats.plural(dropped, "planned iteration") + " did not start";
       case INCOMPLETE -> "data is missing";
-      case PARTIAL -> "the figures cover only part of the planned load";
+      case PARTIAL ->
+          sentAllLoad()
+              ? "the load ran to its end, but the run was not completed"
+              : "the figures cover only part of the planned load";
       case NO_LOAD -> "no load was sent";
     };
+  }
+
+  private boolean sentAllLoad() {
+    return report.verdict() == Verdict.NOT_COMPLETED
+        && report.hasAllData()
+        && report.iterationTotals().started() == report.iterationTotals().planned()
+        && Period.loadEnd(report).compareTo(report.info().planned()) >= 0;
   }
 
   /** A load that was as planned can have dropped arrivals only in an excused period. */

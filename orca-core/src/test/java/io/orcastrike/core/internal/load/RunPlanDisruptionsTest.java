@@ -5,8 +5,10 @@ import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.recovery;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.Plan;
+import io.orcastrike.api.Threshold;
 import io.orcastrike.result.internal.period.ExcusedPeriods.Span;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +58,15 @@ class RunPlanDisruptionsTest {
         .satisfies(run -> assertThat(run.disruptions()).hasSize(1))
         .satisfies(run -> assertThat(run.thresholds()).hasSize(2));
     assertSkips(run(10, overrides(Optional.empty(), "short")));
+  }
+
+  @Test
+  void aRunsOwnThresholdMustNameOneOfThem() {
+    List<Threshold> own = List.of(errorRate().atMost(0).during("restrat"));
+    PlanOverrides overrides =
+        new PlanOverrides(1, 1, 1, Optional.empty(), Optional.empty(), own, List.of(), false);
+
+    assertThatThrownBy(() -> run(10, overrides)).hasMessageContaining("unknown disruption");
   }
 
   @Test

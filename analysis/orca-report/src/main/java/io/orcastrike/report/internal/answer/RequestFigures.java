@@ -93,7 +93,7 @@ final class RequestFigures {
     }
     String note =
         (judgesExcused(report)
-                ? "of the other figures, only those with \"during\" include these"
+                ? "only the recovery, and the limits with \"during\", judge these"
                 : "the other figures leave these out")
             + (all.size() > MAX_ROWS ? "; result.json has the other names" : "");
     Table<Row> table = table(excused("request", report), all, MAX_ROWS);

@@ -269,6 +269,63 @@ class DisruptionsTest extends Cases {
   }
 
   @Case
+  void seesTroubleInFewRequestsUnderALimitThatAllowsHalfOrMore(int drones) throws Exception {
+    disrupt(open(1, 120), it -> call(it, "pay", during(10, 40) ? 900 : 10, during(40, 50)))
+        .threshold(Metric.p50().below(ofMillis(500)))
+        .threshold(errorRate().atMost(0.55));
+
+    assertThat(restart(assertFails(drones, Kind.RECOVERY)).recoveryTime()).hasValue(ofSeconds(40));
+  }
+
+  @Case
+  void doesNotWaitForTheSuccessOfACheckThatIsRecordedOnlyIfItFails(int drones) throws Exception {
+    disrupt(
+        open(1, 60),
+        it -> {
+          if (during(10, 13)) {
+            it.check("fresh", false);
+          }
+          call(it, "list", 10);
+        });
+
+    assertThat(restart(assertPasses(drones)).recoveryTime()).hasValue(ofSeconds(3));
+  }
+
+  @Case
+  void namesTheEventsOfALimitedCounterThatNoWindowFails(int drones) throws Exception {
+    disrupt(
+            open(10, 40),
+            it -> {
+              it.count("stale", during(10, 29) ? 1 : 0);
+              call(it, "list", 10);
+            })
+        .threshold(Metric.counter("stale").atMost(100));
+
+    assertThat(headline(assertPasses(drones)))
+        .isEqualTo("case kept up during \"restart\", but the counter \"stale\" rose by 190");
+  }
+
+  @Case
+  void doesNotSayThatAFrozenServiceWasAnswering(int drones) throws Exception {
+    disrupt(open(10, 40), it -> hangUntil(it, 9_999)).threshold(QUICK);
+
+    RunReport report = assertVerdict(drones, Verdict.FAILED);
+
+    assertThat(headline(report) + report.thresholds().getFirst().observedText())
+        .doesNotContain("answering");
+  }
+
+  @Case
+  void blamesItIfOnlyAnotherRequestWasSlowEarlier(int drones) throws Exception {
+    disrupt(
+            open(10, 50),
+            it -> call(it, now() < 3 ? "log in" : "pay", now() < 3 || during(10, 35) ? 600 : 10))
+        .threshold(p95().eachRequest().below(ofMillis(500)));
+
+    assertThat(headline(assertFails(drones, Kind.RECOVERY))).contains("recovered only 26 s");
+  }
+
+  @Case
   void oneFailureIsTroubleIfThePlanAllowsNone(int drones) throws Exception {
     disrupt(open(10, 40), it -> call(it, "pay", 10, it.number() == 120))
         .threshold(errorRate().atMost(0));
@@ -302,6 +359,13 @@ class DisruptionsTest extends Cases {
         .isEqualTo(
             "case was failing from 00:04 on, before \"restart\" began, so its recovery was not"
                 + " tested; 360 requests failed from 00:04 to 00:40");
+  }
+
+  @Case
+  void datesTheEndOfEarlierTroubleThatGoesOnIntoThePeriod(int drones) throws Exception {
+    disrupt(open(10, 40), it -> call(it, "pay", 10, during(5, 16)));
+
+    assertThat(headline(assertFails(drones, Kind.ERROR_RATE))).contains("from 00:05 to 00:16");
   }
 
   @Case

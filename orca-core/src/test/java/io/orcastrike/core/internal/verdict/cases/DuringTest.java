@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict.cases;
 
+import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.checkRate;
 import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.p95;
@@ -43,6 +44,37 @@ class DuringTest extends Cases {
     deploy(it -> call(it, "pay", 10, it.number() == failed)).threshold(NO_ERRORS);
 
     assertVerdict(3, verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"250, true, FAILED", "250, false, FAILED", "320, true, PASSED", "320, false, PASSED"})
+  void aBadRequestThatOutlastsThePeriodFailsTheRecovery(long bad, boolean fails, Verdict verdict)
+      throws Exception {
+    deploy(it -> call(it, "pay", it.number() == bad ? 10_000 : 10, fails && it.number() == bad))
+        .threshold(NO_ERRORS)
+        .threshold(Metric.max().below(ofSeconds(1)).during("deploy"));
+
+    assertThat(failed(assertVerdict(3, verdict))).allMatch(it -> it.kind() == Kind.RECOVERY);
+  }
+
+  @Case
+  void doesNotDefineTheRecoveryWithinThePeriod(int drones) throws Exception {
+    deploy(it -> call(it, "pay", now() >= 29 && now() < 29.5 ? 400 : 10))
+        .threshold(p95().below(ofMillis(300)).during("deploy"));
+
+    assertPasses(drones);
+  }
+
+  @Case
+  void isInconclusiveIfAllUsersPauseThroughThePeriod(int drones) throws Exception {
+    plan.load("shoppers", users(4).hold(ofSeconds(70)).pauseBetween(ofSeconds(33), ofSeconds(33)))
+        .scenario("buy", it -> call(it, "pay", 10))
+        .disrupt("deploy", ofSeconds(10), () -> {})
+        .threshold(recovery("deploy").below(ofSeconds(20)))
+        .threshold(NO_ERRORS);
+
+    assertThat(assertVerdict(drones, Verdict.INCONCLUSIVE).loadAnswer().next().toString())
+        .contains("more users");
   }
 
   @Case
