@@ -338,7 +338,7 @@ final class CostComparer {
   }
 
   private Optional<CostResult> figure(RunReport run, String name) {
-    return hasSources(run, name) && RunComparer.isSound(run)
+    return hasSources(run, name) && ComparedRuns.isSound(run)
         ? run.cost(name).filter(CostResultData::coversRun)
         : Optional.empty();
   }
