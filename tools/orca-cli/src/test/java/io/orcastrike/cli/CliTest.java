@@ -197,6 +197,13 @@ class CliTest {
   }
 
   @Test
+  void saysWhatToWriteForAnImportOfOrcasModule() throws Exception {
+    write("Modules.java", "import module io.orcastrike.api; class Modules {}");
+
+    refused("import io.orcastrike.api.*;", "check", "Modules.java");
+  }
+
+  @Test
   void rejectsSourceWithoutTest() throws Exception {
     write("None.java", "public class None {}");
     refused("its only class is not a load test", "run", "None.java");

@@ -228,6 +228,10 @@ public final class JavaSource {
 
   /** Explains the compiler's first error, from which the others often follow. */
   private static String likelyCause(String error) {
+    if (error.startsWith("imported module not found")) {
+      return "a test can import only the JDK's modules; import packages instead, as in \"import"
+          + " io.orcastrike.api.*;\"";
+    }
     // "location: ... io.orcastrike.X" follows an unknown member, "method io.orcastrike.X.m(...)"
     // and "method m in class io.orcastrike.X" a call with the wrong arguments.
     if (error.matches("(?s).*(location:|method)[\\w ]* io\\.orcastrike\\..*")) {

@@ -47,17 +47,10 @@ final class Terminals {
   private static final class Streams {
     static final boolean HAVE_CONSOLE = haveConsole();
 
-    @SuppressWarnings("SystemConsoleNull") // null on 21, where isTerminal does not exist
+    @SuppressWarnings("SystemConsoleNull") // isTerminal is asked too
     private static boolean haveConsole() {
       Console console = System.console();
-      if (console == null) {
-        return false;
-      }
-      try {
-        return (boolean) Console.class.getMethod("isTerminal").invoke(console); // since 22
-      } catch (ReflectiveOperationException e) {
-        return true;
-      }
+      return console != null && console.isTerminal();
     }
   }
 }
