@@ -1,12 +1,14 @@
 package io.orcastrike.api.internal;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -15,39 +17,64 @@ import java.util.stream.Stream;
  * importer. A name that only describes a secret, such as {@code passwordLength}, is not among them.
  */
 public final class SecretNames {
-  // In these expressions, _ is an optional separator and ~ is the start or the end of a word.
-  private static final String PASSWORD = "passw(?:or)?[dt]|pass_phrase|pass_code|pwd";
-  private static final String SHORT_PASSWORD = "(?<!by|com)pass|~pw|~pin";
-  private static final String KEY =
-      "token|secret|credentials?|(?:~auth|authorization)(?:_header)?|jwt|bearer|cookie"
-          + "|sess(?:ion)?_id"
-          + "|(?:api|access|account|app|auth|client|encryption|hmac|license|master|private|refresh"
-          + "|security|session|signing|ssh|subscription)_key|^x-.*-key";
-  private static final String CARD_OR_CODE =
-      "(?:card|~cc)_(?:number|num|no)|(?:credit|debit)_card|card\\]?\\[number|cv[vc]|~csc"
-          + "|~[th]?otp|(?:card|security|verification|one_time|mfa|2fa|two_factor|sms)_code";
-  private static final String END =
-      "(?:_(?:key|value|code|confirm\\w*|repeat|again|\\d++"
-          + "|admin|dev|test|qa|staging|prod(?:uction)?)){0,3}]?$";
+  // Names are written as NameWords has them. Those of "whole words" must not end another word.
+  private static final List<String> PASSWORDS =
+      words("password passwort passwd passwt passphrase passcode");
+  private static final List<String> WHOLE_WORDS_FOR_PASSWORDS = words("pass pw pin");
+  private static final List<String> KEYS =
+      words(
+          """
+          token secret credential credentials authorization authorizationheader jwt bearer cookie
+          sessid sessionid apikey accesskey accountkey appkey authkey clientkey encryptionkey
+          hmackey licensekey masterkey privatekey refreshkey securitykey sessionkey signingkey
+          sshkey subscriptionkey
+          """);
+  private static final List<String> WHOLE_WORDS_FOR_KEYS = words("auth authheader");
+  private static final List<String> CARDS_AND_CODES =
+      words(
+          """
+          cardnumber cardnum cardno creditcard debitcard card[number card][number cvv cvc cardcode
+          securitycode verificationcode onetimecode mfacode 2facode twofactorcode smscode
+          """);
+  private static final List<String> WHOLE_WORDS_FOR_CARDS_AND_CODES =
+      words("ccnumber ccnum ccno csc otp totp hotp");
 
-  private static final Pattern PASSWORDS = compile(PASSWORD + "|(?:" + SHORT_PASSWORD + ")" + END);
-  private static final Pattern KEYS = compile("(?:" + KEY + ")" + END);
-  private static final Pattern CARDS_AND_CODES = compile("(?:" + CARD_OR_CODE + ")" + END);
-  private static final Pattern DESCRIPTIONS =
-      compile(
-          "^(?:max|min|num|total)~|(?:page|next|continuation|sync|~per)_token$|idempotency"
-              + "|forgot_password$|~(?:at|date|changed)]?$"
-              + "|(?:~|(?<=password))(?:type|hint|length|size|count|limit|policy|strength|required"
-              + "|enabled|expir\\w+|url|uri|(?:user|file)?name|file|path|folder|rate|ratio|share"
-              + "|percent|weight|users|rounds|iterations|timeout|ttl|seconds|algorithm|encoder)]?$");
+  /** What may follow a secret's name, up to three times, besides a number and "confirm…". */
+  private static final List<String> QUALIFIERS =
+      words("key value code repeat again admin dev test qa staging prod production");
+
+  private static final int MAX_QUALIFIERS = 3;
+
+  /** The last words of names that say something about a secret, such as {@code passwordLength}. */
+  private static final List<String> FACTS =
+      words(
+          """
+          type hint length size count limit policy strength required enabled url uri name username
+          filename file path folder rate ratio share percent weight users rounds iterations timeout
+          ttl seconds algorithm encoder
+          """);
+
+  private static final List<String> TIMES = words("at date changed");
+  private static final List<String> AMOUNTS = words("max min num total");
+  private static final List<String> NO_SECRETS =
+      words("pagetoken nexttoken continuationtoken synctoken forgotpassword");
+
+  /** Such as {@code passwordExpiryDays}. */
+  private static final Pattern EXPIRY =
+      Pattern.compile("(?:(?<![A-Za-z])|(?<=[a-z])(?=E)|(?i)(?<=password))(?i)expir\\w++]?$");
+
+  /** The postal code of India, as its forms name it. A PIN is written as two words. */
+  private static final Pattern POSTAL_CODE = Pattern.compile("[1-9]\\d{5}");
+
+  /** A URL without a login, and without anything encoded that could hide one. */
+  private static final Pattern PLAIN_URL =
+      Pattern.compile("https?://[\\w.:/~\\[\\]-]++(?:\\?[\\w.=&-]*+)?");
 
   /** A value that is a switch or a file, as in {@code useToken=true}. */
   private static final Pattern SETTING =
       Pattern.compile("|true|false|[\\w./-]+\\.(?:csv|json|pem|p12|jks)");
 
-  /** A key of any kind, such as {@code stripe-key}, is a secret if its value looks generated. */
-  private static final Pattern ANY_KEY = compile("(?<=.)~keys?" + END);
-
+  /** A key of any kind, such as {@code stripe-key}, is a secret if its value is like this. */
   private static final Pattern GENERATED =
       Pattern.compile("(?=.*\\d)(?=.*[A-Za-z0-9]{16})[\\w+/=,-]{20,4000}");
 
@@ -71,12 +98,29 @@ public final class SecretNames {
 
   private SecretNames() {}
 
-  private static Pattern compile(String names) {
-    return Pattern.compile(
-        names
-            .replace("_", "[_. -]?")
-            .replace("~", "(?-i:(?<![A-Za-z])|(?![A-Za-z])|(?<=[a-z])(?=[A-Z]))"),
-        Pattern.CASE_INSENSITIVE);
+  private static List<String> words(String text) {
+    return List.of(text.strip().split("\\s+"));
+  }
+
+  /** Returns a name, and what is left of it without each of the qualifiers at its end. */
+  private static Stream<NameWords> stems(NameWords name) {
+    return withoutQualifiers(name.without("]"), MAX_QUALIFIERS);
+  }
+
+  private static Stream<NameWords> withoutQualifiers(NameWords name, int most) {
+    String letters = name.letters();
+    int number = letters.length();
+    while (number > 0 && Character.isDigit(letters.charAt(number - 1))) {
+      number--;
+    }
+    Stream<NameWords> shorter =
+        Stream.concat(
+                QUALIFIERS.stream().map(name::without),
+                IntStream.of(number, letters.lastIndexOf("confirm"))
+                    .filter(end -> end >= 0)
+                    .mapToObj(name::upTo))
+            .filter(it -> most > 0 && it.letters().length() < letters.length());
+    return Stream.concat(Stream.of(name), shorter.flatMap(it -> withoutQualifiers(it, most - 1)));
   }
 
   /** Tells whether a name is that of any kind of secret. */
@@ -97,27 +141,71 @@ public final class SecretNames {
    */
   public static boolean isSecret(String name, String value) {
     if (!isSecret(name)) {
-      return GENERATED.matcher(value).matches()
-          && ANY_KEY.matcher(name).find()
-          && !isDescription(name);
+      return GENERATED.matcher(value).matches() && isAnyKey(name) && !isDescription(name);
     }
-    return !SETTING.matcher(value).matches()
-        && !(name.equalsIgnoreCase("auth") && value.matches("[a-z]{1,8}2?"));
+    boolean isOrdinary =
+        switch (name) {
+          case "pincode", "Pincode", "PINCODE" -> POSTAL_CODE.matcher(value).matches();
+          default -> name.equalsIgnoreCase("auth") && (isScheme(value) || isPlainUrl(value));
+        };
+    return !isOrdinary && !SETTING.matcher(value).matches();
+  }
+
+  private static boolean isAnyKey(String name) {
+    List<String> keys = List.of("key", "keys");
+    return stems(NameWords.of(name))
+        .anyMatch(it -> it.endsWithWord(keys) && !keys.contains(it.letters()));
+  }
+
+  private static boolean isScheme(String value) {
+    return value.matches("[a-z]{1,8}2?");
+  }
+
+  /** Tells whether a value is a URL without a login, a JWT, or a field that may be a secret. */
+  private static boolean isPlainUrl(String value) {
+    return PLAIN_URL.matcher(value).matches()
+        && !value.contains("eyJ")
+        && Stream.of(value.split("[?&]", -1))
+            .skip(1)
+            .map(field -> field.split("=", -1))
+            .noneMatch(it -> it.length > 2 || Tokens.isName(it[0]) || isAnyKey(it[0]));
   }
 
   /** Tells whether a name is that of a password or a PIN. */
   public static boolean isPassword(String name) {
-    return PASSWORDS.matcher(name).find() && !isDescription(name);
+    NameWords words = NameWords.of(name);
+    boolean hasPwd = name.toLowerCase(Locale.ROOT).contains("pwd"); // in one word, unlike "pw days"
+    return (hasPwd
+            || words.contains(PASSWORDS)
+            || stems(words).anyMatch(SecretNames::isShortPassword))
+        && !isDescription(name);
+  }
+
+  private static boolean isShortPassword(NameWords name) {
+    return name.endsWithWord(WHOLE_WORDS_FOR_PASSWORDS)
+        || (name.endsWith(List.of("pass")) && !name.endsWith(List.of("bypass", "compass")));
   }
 
   /** Tells whether a name is that of a key, a token or a session. */
   public static boolean isKey(String name) {
-    return KEYS.matcher(name).find() && !isDescription(name);
+    boolean isHeader = name.regionMatches(true, 0, "x-", 0, 2);
+    return stems(NameWords.of(name))
+            .anyMatch(
+                it ->
+                    it.endsWith(KEYS)
+                        || it.endsWithWord(WHOLE_WORDS_FOR_KEYS)
+                        || (isHeader && it.endsWithWord(List.of("key"))))
+        && !isDescription(name);
   }
 
   /** Tells whether a name is that of a card's number or security code, or of a one-time code. */
   public static boolean isCardOrCode(String name) {
-    return CARDS_AND_CODES.matcher(name).find() && !isDescription(name);
+    return stems(NameWords.of(name))
+            .anyMatch(
+                it ->
+                    it.endsWith(CARDS_AND_CODES)
+                        || it.endsWithWord(WHOLE_WORDS_FOR_CARDS_AND_CODES))
+        && !isDescription(name);
   }
 
   /** Tells whether a value starts and ends as a card's number does: with a Luhn check digit. */
@@ -136,7 +224,16 @@ public final class SecretNames {
 
   /** Tells whether a name is that of a limit, a place or another fact that is never a secret. */
   public static boolean isDescription(String name) {
-    return DESCRIPTIONS.matcher(name).find();
+    NameWords whole = NameWords.of(name);
+    NameWords words = whole.without("]");
+    return whole.startsWithWord(AMOUNTS)
+        || whole.endsWith(NO_SECRETS)
+        || whole.endsWithWord(List.of("pertoken"))
+        || whole.contains(List.of("idempotency"))
+        || words.endsWithWord(TIMES)
+        || words.endsWithWord(FACTS)
+        || FACTS.stream().anyMatch(fact -> words.letters().endsWith("password" + fact))
+        || EXPIRY.matcher(name).find();
   }
 
   /**

@@ -2,11 +2,13 @@ package io.orcastrike.api.internal;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -33,6 +35,8 @@ public final class Tokens {
   private static final Pattern SPECIAL = Pattern.compile("[^\\w.-]");
   private static final Pattern WORD =
       Pattern.compile("(?s).{1,5}|[A-Z]?[a-z]{1,10}|[A-Z]{1,10}|\\d{1,8}");
+
+  private static final Pattern SYMBOL = Pattern.compile("[A-Za-z]{1,5}|.");
 
   /** A name, and what separates it from a value. */
   private static final String LEAD = "(?<![\\w-])([\\w-]++)((?:[\\s\"'\\\\:=>\\[\\]]|%3D){1,10}+)";
@@ -120,14 +124,29 @@ public final class Tokens {
    * @param secrets masks the test's secrets
    */
   public static String mask(String text, UnaryOperator<String> secrets, List<String> known) {
-    String masked = maskFields(maskExact(text, secrets, known));
+    return maskPatterns(maskExact(text, secrets, known), value -> value.length() == 1);
+  }
+
+  /**
+   * As {@link #mask}, for the name of a request. A token of a few letters stays, since it is rather
+   * a symbol that tells two requests apart, as in {@code /quote?token=ETH}.
+   */
+  public static String maskName(String name, UnaryOperator<String> secrets) {
+    return maskPatterns(secrets.apply(name), SYMBOL.asMatchPredicate());
+  }
+
+  private static String maskPatterns(String text, Predicate<String> isTooShortForToken) {
+    List<SecretField> fields = new ArrayList<>(SecretField.in(text));
+    fields.removeIf(
+        it -> it.isMessage() || (isTooShortForToken.test(it.value()) && isOnlyToken(it.name())));
+    String masked = SecretField.mask(text, fields);
     masked = masked.contains("eyJ") ? JWT.matcher(masked).replaceAll(MASK) : masked;
     return masked.contains("@") ? LOGIN.matcher(masked).replaceAll("://" + MASK + "@") : masked;
   }
 
-  private static String maskFields(String text) {
-    return SecretField.mask(
-        text, SecretField.in(text).stream().filter(each -> !each.isMessage()).toList());
+  /** A password or a code is hidden however short it is. */
+  private static boolean isOnlyToken(String name) {
+    return endsInToken(name) && !SecretNames.isPassword(name);
   }
 
   /** Masks only secrets and known tokens, in a text that will pass {@link #mask} later. */

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretNamesTest {
@@ -48,6 +49,27 @@ class SecretNamesTest {
     assertThat(SecretNames.masked(Map.of("api-key", "k", "auth", "a:b", "db", "db://a:b@host")))
         .isEqualTo(masked);
     assertThat(SecretNames.masked(masked)).isEqualTo(masked);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "auth, http://127.0.0.1:8080/realms/shop, false",
+    "AUTH, https://sso.example/login?realm=shop&theme=dark, false",
+    "auth, https://ann:s3cret@sso.example, true",
+    "auth, https://sso.example/?realm=a&api_key=b, true",
+    "auth, https://sso.example/?key2=a&stripe-key=b, true",
+    "auth, https://sso.example/#access_token=a, true",
+    "auth, https://sso.example/?next=%2F%3Ftoken%3Da, true",
+    "auth, https://sso.example/eyJh.e30.x, true",
+    "basicAuth, https://sso.example, true",
+    "token, https://hooks.example/T0/B0, true",
+    "pincode, 560001, false",
+    "pincode, 4711, true",
+    "pinCode, 560001, true",
+    "pin, 560001, true"
+  })
+  void tellsAnAddressAndAPostalCodeFromASecret(String name, String value, boolean isSecret) {
+    assertThat(SecretNames.isSecret(name, value)).isEqualTo(isSecret);
   }
 
   @Test
@@ -103,6 +125,9 @@ class SecretNamesTest {
         ";a: ",
         "-a \"",
         "x-",
+        "-H a: ",
+        "number=",
+        "auth=http://a/",
         "\"value\":\"",
         "\"type\":\"a\",\"value\":1,",
         "pin': rejected value "

@@ -133,6 +133,7 @@ class TokensTest {
         "{\"number\":\"4000056655665557\",\"orderId\":4000056655665556,\"card\":\"visa-1\"}",
         "on field 'password': rejected value [null]; codes [NotNull]",
         "cannot read keyJson",
+        "Unexpected token: '<'; no courier for pincode=560001",
         "GET /items?pageToken={page}"
       })
   void keepsOtherText(String text) {
@@ -144,6 +145,30 @@ class TokensTest {
   @Timeout(30)
   void copesWithAHostileText(String piece) {
     assertThat(mask("{\"token\":\"" + piece.repeat(100_000) + " x")).endsWith(" x");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "token=ETH, token=ETH",
+    "sellToken=matic&buyToken=7, sellToken=matic&buyToken=7",
+    "token=abcdef, token=***",
+    "token=a1, token=***",
+    "password=abc&pin=1&otp=a&apiKey=abc, password=***&pin=***&otp=***&apiKey=***",
+    "resetPasswordToken=abc, resetPasswordToken=***"
+  })
+  void keepsOnlyAShortTokenInTheNameOfARequest(String query, String shown) {
+    assertThat(Tokens.maskName("GET /?" + query, same -> same)).isEqualTo("GET /?" + shown);
+  }
+
+  @Test
+  void masksAShortTokenElsewhereAndAPasswordOfOneCharacter() {
+    assertThat(mask("token=ETH password=a")).isEqualTo("token=*** password=***");
+  }
+
+  @Test
+  void masksAnAttributeWhateverTextFollowsItsElement() {
+    assertThat(mask("<input name=password value='a1b2'>Your password"))
+        .isEqualTo("<input name=password value='***'>Your password");
   }
 
   @Test

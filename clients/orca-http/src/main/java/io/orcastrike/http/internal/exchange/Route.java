@@ -128,6 +128,6 @@ public final class Route {
   /** A URL usually comes from a response, so its query and parameters may hold a session. */
   private static String nameOf(String shown, boolean isUrl, UnaryOperator<String> secrets) {
     String kept = isUrl ? RequestAddress.plainPath(secrets.apply(shown)) : shown;
-    return Tokens.mask(kept, secrets, List.of());
+    return Tokens.maskName(kept, secrets);
   }
 }
