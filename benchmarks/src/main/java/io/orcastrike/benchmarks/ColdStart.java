@@ -88,9 +88,9 @@ public final class ColdStart {
     Plan plan =
         Plan.named("cold start")
             .load("load", arrivalRate(perSecond(rate)).hold(LENGTH))
-            .scenario("scenario", iteration -> call.run())
+            .scenario("scenario", _ -> call.run())
             .build();
-    return parameters -> plan;
+    return _ -> plan;
   }
 
   private static Distribution orca(LoadTest test) throws Exception {
@@ -100,7 +100,7 @@ public final class ColdStart {
 
   private static Distribution unwarmed(int rate, Iteration.Action call) throws Exception {
     DistributionBuilder times = new DistributionBuilder();
-    RunPlan plan = Loads.plan(arrivalRate(perSecond(rate)).hold(LENGTH), iteration -> call.run());
+    RunPlan plan = Loads.plan(arrivalRate(perSecond(rate)).hold(LENGTH), _ -> call.run());
     Loads.run(
         plan,
         System.nanoTime(),

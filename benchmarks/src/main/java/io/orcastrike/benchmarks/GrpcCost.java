@@ -80,13 +80,13 @@ public final class GrpcCost {
       ways.put(
           "bare loop, deadline",
           () -> loop(bare, () -> CallOptions.DEFAULT.withDeadlineAfter(30, TimeUnit.SECONDS)));
-      ways.put("Orca", () -> Loads.run(plan, System.nanoTime(), 10_000_000, snapshot -> {}));
+      ways.put("Orca", () -> Loads.run(plan, System.nanoTime(), 10_000_000, _ -> {}));
       Map<String, List<Double>> costs = new LinkedHashMap<>();
       for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
         for (Map.Entry<String, Round> way : ways.entrySet()) {
           double cost = microsPerCall(way.getValue());
           if (round >= 0) {
-            costs.computeIfAbsent(way.getKey(), name -> new ArrayList<>()).add(cost);
+            costs.computeIfAbsent(way.getKey(), _ -> new ArrayList<>()).add(cost);
           }
         }
       }

@@ -26,7 +26,7 @@ final class HttpLoad implements LoadTest {
   private final String target;
   private final int rate;
   private final Duration length;
-  private Call call = it -> {};
+  private Call call = _ -> {};
 
   private interface Call {
     void run(Iteration iteration) throws Exception;

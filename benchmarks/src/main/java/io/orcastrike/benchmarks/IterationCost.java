@@ -37,8 +37,8 @@ public class IterationCost {
   private static final int MANY = 100_000;
   private static final long TICK = 200_000L;
 
-  private final RunPlan oneUser = Loads.plan(iterations(MANY).users(1), iteration -> {});
-  private final RunPlan twoUsers = Loads.plan(iterations(MANY).users(2), iteration -> {});
+  private final RunPlan oneUser = Loads.plan(iterations(MANY).users(1), _ -> {});
+  private final RunPlan twoUsers = Loads.plan(iterations(MANY).users(2), _ -> {});
   private final AtomicReference<CountDownLatch> begun = new AtomicReference<>();
   private final RunPlan arrivals =
       Loads.plan(
@@ -47,7 +47,7 @@ public class IterationCost {
               .rampTo(perSecond(0), Duration.ZERO)
               .hold(Duration.ofSeconds(10))
               .maxInFlight(1_000_000, WhenFull.DROP),
-          iteration -> begun.get().countDown());
+          _ -> begun.get().countDown());
 
   @Benchmark
   @OperationsPerInvocation(MANY)
@@ -91,6 +91,6 @@ public class IterationCost {
   }
 
   private static void run(RunPlan plan) throws InterruptedException {
-    Loads.run(plan, System.nanoTime(), TICK, snapshot -> {});
+    Loads.run(plan, System.nanoTime(), TICK, _ -> {});
   }
 }

@@ -79,10 +79,10 @@ public final class Lateness {
     Plan plan =
         Plan.named("lateness")
             .load("load", arrivalRate(perSecond(rate)).hold(WARM_UP.plus(LENGTH)).warmUp(WARM_UP))
-            .scenario("empty", iteration -> {})
+            .scenario("empty", _ -> {})
             .build();
     CpuOverTime cpu = new CpuOverTime(WARM_UP, WARM_UP.plus(LENGTH));
-    RunReport report = Orca.test(() -> parameters -> plan).sink(cpu).start().await();
+    RunReport report = Orca.test(() -> _ -> plan).sink(cpu).start().await();
     if (report.iterationTotals().dropped().total() > 0) {
       System.out.println("dropped: " + report.iterationTotals().dropped());
     }

@@ -146,14 +146,14 @@ public final class LedgerCost {
             acknowledged.add(id);
           }
         }
-      } catch (TimeoutException e) {
+      } catch (TimeoutException _) {
         // Recording a failed iteration is no cost of the ledger.
       }
     };
   }
 
   private double microsOnDrone() throws InterruptedException {
-    RunPlan plan = Loads.plan(iterations(writes).users(USERS / DRONES), scenario(id -> {}));
+    RunPlan plan = Loads.plan(iterations(writes).users(USERS / DRONES), scenario(_ -> {}));
     Codec codec = new Codec();
     Header header = new Header(Header.VERSION, "run", "leader", "sender", 1, 1);
     SnapshotSplitter splitter = new SnapshotSplitter(codec);
@@ -181,15 +181,15 @@ public final class LedgerCost {
             .load("load", iterations(writes).users(USERS))
             .scenario("write", scenario(id -> store.write(id + "\n")));
     switch (kind) {
-      case NONE -> builder.finalCheck("read", run -> read(file, store, id -> {}));
-      case ORCA -> builder.verify(ORDERS, Duration.ZERO, (run, found) -> read(file, store, found));
+      case NONE -> builder.finalCheck("read", _ -> read(file, store, _ -> {}));
+      case ORCA -> builder.verify(ORDERS, Duration.ZERO, (_, found) -> read(file, store, found));
       case BY_HAND ->
           builder.finalCheck(
-              "read", run -> read(file, store, id -> acknowledged.remove(UUID.fromString(id))));
+              "read", _ -> read(file, store, id -> acknowledged.remove(UUID.fromString(id))));
     }
     long[] comparedAt = new long[1];
-    Plan plan = builder.finalCheck("compared", run -> comparedAt[0] = System.nanoTime()).build();
-    RunReport report = Orca.test(() -> parameters -> plan).drones(DRONES).start().await();
+    Plan plan = builder.finalCheck("compared", _ -> comparedAt[0] = System.nanoTime()).build();
+    RunReport report = Orca.test(() -> _ -> plan).drones(DRONES).start().await();
     long reported = kind == Kind.ORCA ? lost(report) : acknowledged.size();
     if (comparedAt[0] == 0 || (kind != Kind.NONE && reported != lostByStore.sum())) {
       throw new IllegalStateException(

@@ -69,7 +69,7 @@ public final class ParkedUsers {
                 parked.countDown();
                 try {
                   Thread.sleep(LONG);
-                } catch (InterruptedException e) {
+                } catch (InterruptedException _) {
                   Thread.currentThread().interrupt();
                 }
               });

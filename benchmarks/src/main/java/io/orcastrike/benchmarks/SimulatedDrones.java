@@ -92,7 +92,7 @@ final class SimulatedDrones {
     private void send(Effect.Send send) {
       try {
         transport.publish(send.channel(), codec.encode(send.envelope().from(identity)));
-      } catch (IOException e) {
+      } catch (IOException _) {
         // it will be resent
       }
     }

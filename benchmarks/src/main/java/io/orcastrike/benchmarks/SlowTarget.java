@@ -75,7 +75,7 @@ final class SlowTarget implements AutoCloseable {
         Socket socket = server.accept();
         socket.setTcpNoDelay(true);
         Thread.ofVirtual().start(() -> answer(socket));
-      } catch (IOException e) {
+      } catch (IOException _) {
         // closed
         return;
       }
@@ -85,9 +85,9 @@ final class SlowTarget implements AutoCloseable {
   private void answer(Socket socket) {
     try (socket) {
       conversation.hold(new BufferedInputStream(socket.getInputStream()), socket);
-    } catch (IOException e) {
+    } catch (IOException _) {
       // the client hung up
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -44,7 +44,7 @@ public final class SwarmSize {
   static Plan plan(int seconds) {
     return Plan.named("swarm")
         .load("load", users(1_000).hold(Duration.ofSeconds(seconds)))
-        .scenario("scenario", iteration -> {})
+        .scenario("scenario", _ -> {})
         .build();
   }
 
@@ -173,12 +173,12 @@ public final class SwarmSize {
       }
       View view = new View();
       RunReport report =
-          Orca.test(() -> parameters -> plan(SECONDS))
+          Orca.test(() -> _ -> plan(SECONDS))
               .seed(1)
               .drones(size.drones())
               .on(Swarm.on(transport).namespace(namespace))
               .maxLag(Duration.ofHours(1))
-              .results(runId -> folder)
+              .results(_ -> folder)
               .sink(view)
               .start()
               .await();
@@ -199,7 +199,7 @@ public final class SwarmSize {
     for (int i = 0; i < 100; i++) {
       try (var _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
         return;
-      } catch (java.io.IOException e) {
+      } catch (java.io.IOException _) {
         TimeUnit.MILLISECONDS.sleep(50);
       }
     }

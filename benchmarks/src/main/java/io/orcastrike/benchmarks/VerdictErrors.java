@@ -38,7 +38,7 @@ public final class VerdictErrors {
         System.out.println("healthy; was " + each.description());
       }
     }
-    count("runs", all, each -> true);
+    count("runs", all, _ -> true);
     count("  too close to a limit", all, each -> !each.isClear());
     count("  INVALID", all, each -> each.verdict() == Verdict.INVALID);
     long wrong = count("  wrong", all, each -> each.problem().isPresent());

@@ -50,7 +50,7 @@ public final class Parameters {
 
   /** Returns parameters with values and no secrets. */
   public static Parameters of(Map<String, String> values) {
-    return new Parameters(values, name -> Optional.empty());
+    return new Parameters(values, _ -> Optional.empty());
   }
 
   /** Returns parameters with values, and secrets looked up by name. */
@@ -213,7 +213,7 @@ public final class Parameters {
             value -> {
               try {
                 return parser.apply(value.strip());
-              } catch (IllegalArgumentException | DateTimeException | ArithmeticException e) {
+              } catch (IllegalArgumentException | DateTimeException | ArithmeticException _) {
                 throw new ParameterException(
                     "parameter \"%s\" must be %s, was \"%s\""
                         .formatted(name, type, SecretNames.masked(name, value)));

@@ -189,7 +189,7 @@ final class PlanRules {
       mistakes.rule(
           owners.keySet().stream().noneMatch(other -> haveConflictingNames(feeder, other)),
           "two feeders from setUp are named \"%s\"".formatted(feeder.name()));
-      Workload owner = owners.computeIfAbsent(feeder, first -> load);
+      Workload owner = owners.computeIfAbsent(feeder, _ -> load);
       boolean isNeedUnknown =
           !once.isEmpty()
               && !feeder.isPerUser()

@@ -43,7 +43,7 @@ public final class Row {
    */
   @Experimental
   public Row(Map<String, String> fields, Set<String> jsonFields) {
-    this(new LinkedHashMap<>(fields), Set.copyOf(jsonFields), null, field -> "");
+    this(new LinkedHashMap<>(fields), Set.copyOf(jsonFields), null, _ -> "");
   }
 
   Row(
@@ -108,7 +108,7 @@ public final class Row {
     try {
       return Long.parseLong(
           digits.indexOf('.') < 0 ? digits : ZEROS.matcher(digits).replaceAll(""));
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       throw notA("an integer", field, value);
     }
   }
@@ -122,7 +122,7 @@ public final class Row {
     String value = text(field);
     try {
       return new BigDecimal(value.strip()).doubleValue(); // parseDouble accepts "NaN" and "7d"
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       throw notA("a number such as 200 or 0.5", field, value);
     }
   }

@@ -51,7 +51,7 @@ public record Stage(double target, Duration duration) {
   private static Duration plus(Duration sum, Duration next) {
     try {
       return sum.plus(next);
-    } catch (ArithmeticException e) {
+    } catch (ArithmeticException _) {
       return FOREVER;
     }
   }

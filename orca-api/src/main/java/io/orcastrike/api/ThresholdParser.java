@@ -271,7 +271,7 @@ final class ThresholdParser {
   private Duration time(String time) {
     try {
       return Formats.parseDuration(time);
-    } catch (ArithmeticException e) {
+    } catch (ArithmeticException _) {
       throw wrong(time + " is too long");
     }
   }

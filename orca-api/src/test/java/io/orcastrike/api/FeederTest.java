@@ -77,8 +77,7 @@ class FeederTest {
   @Test
   void rejectsDifferentRowsFromSetUpUnderOneName() {
     Feeder<Row> first = Feeder.fromSetUp("a", List::of);
-    Plan.Builder plan =
-        Plan.named("p").load("l", LoadProfile.iterations(1)).scenario("s", it -> {});
+    Plan.Builder plan = Plan.named("p").load("l", LoadProfile.iterations(1)).scenario("s", _ -> {});
 
     assertThat(plan.feed(first).feed(first.random()).build().workloads()).hasSize(1);
     assertThatThrownBy(() -> plan.feed(Feeder.fromSetUp("a", ArrayList::new)).build())

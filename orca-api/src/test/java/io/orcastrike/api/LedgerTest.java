@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Ledgers and final checks in plans and thresholds. */
 class LedgerTest {
   private static final Ledger ORDERS = Ledger.named("orders");
-  private static final Ledger.Reader NOTHING = (run, found) -> {};
+  private static final Ledger.Reader NOTHING = (_, _) -> {};
 
   @Test
   void keepsUpTo26LedgersInOrder() {
@@ -40,9 +40,9 @@ class LedgerTest {
             .verify(ORDERS, ofSeconds(-1), NOTHING)
             .verify(ORDERS.allowingDuplicates(), ZERO, NOTHING)
             .verify(Ledger.named(" "), ZERO, NOTHING)
-            .finalCheck("orders", run -> {})
-            .finalCheck("orders", run -> {})
-            .finalCheck("", run -> {});
+            .finalCheck("orders", _ -> {})
+            .finalCheck("orders", _ -> {})
+            .finalCheck("", _ -> {});
 
     assertThat(mistakes(plan))
         .containsExactly(

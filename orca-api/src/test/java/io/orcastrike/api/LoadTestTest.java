@@ -10,7 +10,7 @@ class LoadTestTest {
 
   @Test
   void requiresOnlyPlanMethod() throws Exception {
-    LoadTest test = parameters -> Plans.with(Plans.FINE).build();
+    LoadTest test = _ -> Plans.with(Plans.FINE).build();
     Parameters none = Parameters.of(Map.of());
 
     assertThat(test.plan(none).name()).isEqualTo("shop");

@@ -139,7 +139,7 @@ class ParametersTest {
 
   @Test
   void rejectsEmptySecret() {
-    Parameters parameters = Parameters.of(Map.of(), name -> Optional.of(""));
+    Parameters parameters = Parameters.of(Map.of(), _ -> Optional.of(""));
 
     refuses(() -> parameters.secret("token"), "secret \"token\" is missing or empty");
     assertThat(parameters.revealed()).isEmpty();

@@ -226,10 +226,9 @@ public record DebugRun(
 
   private static List<ThresholdResult> verify(
       TestLifecycle leader, String runId, WriteRecorder writes) throws InterruptedException {
-    RunResults results =
-        new RunResults(leader::plan, List.of("debug"), Duration.ZERO, second -> {});
+    RunResults results = new RunResults(leader::plan, List.of("debug"), Duration.ZERO, _ -> {});
     results.writes().add(0, writes.cut(true));
-    Verifier verifier = new Verifier(leader, runId, results.writes(), drone -> true);
+    Verifier verifier = new Verifier(leader, runId, results.writes(), _ -> true);
     return results.finalThresholds(verifier.verifyWithoutSettling(Clock.system()));
   }
 

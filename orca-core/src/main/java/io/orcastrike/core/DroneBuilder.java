@@ -31,7 +31,7 @@ public final class DroneBuilder {
   private final Swarm swarm;
   private final String secret = UUID.randomUUID().toString();
   private String name = "drone-" + new Identity(secret).process().substring(0, 8);
-  private Function<String, Optional<String>> secrets = secret -> Optional.empty();
+  private Function<String, Optional<String>> secrets = _ -> Optional.empty();
   private Optional<Path> requestLog = Optional.empty();
   private DroneLimits limits = DroneLimits.NONE;
   private Clock clock = Clock.system();

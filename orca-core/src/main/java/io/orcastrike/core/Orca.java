@@ -192,8 +192,8 @@ public final class Orca {
     final Map<String, String> tags = new HashMap<>();
     final List<ResultSink> sinks = new ArrayList<>();
     final List<Probe> probes = new ArrayList<>();
-    Function<String, Optional<String>> secrets = name -> Optional.empty();
-    Consumer<Set<String>> parameterListener = names -> {};
+    Function<String, Optional<String>> secrets = _ -> Optional.empty();
+    Consumer<Set<String>> parameterListener = _ -> {};
     Optional<Duration> maxDuration = Optional.empty();
     Optional<SteadyLoad> steady = Optional.empty();
     List<Threshold> thresholds = List.of();

@@ -38,7 +38,7 @@ public final class Recovery {
   private final TestLoader loader;
   private final Path folder;
   private final List<ResultSink> sinks = new ArrayList<>();
-  private Function<String, Optional<String>> secrets = name -> Optional.empty();
+  private Function<String, Optional<String>> secrets = _ -> Optional.empty();
   private Optional<ResultStore> results = Optional.empty();
   private Optional<Deliveries> deliveries = Optional.empty();
 
@@ -102,7 +102,7 @@ public final class Recovery {
     RunSettings settings = recovery.settings();
     Optional<Plan> recorded = recovery.plan();
     TestLoader source =
-        recorded.isPresent() ? new ClassPathLoader(() -> parameters -> recorded.get()) : loader;
+        recorded.isPresent() ? new ClassPathLoader(() -> _ -> recorded.get()) : loader;
     TestLifecycle test;
     Optional<String> warning = Optional.empty();
     try (TestBundle found = source.find(settings.test())) {

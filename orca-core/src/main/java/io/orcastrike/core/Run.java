@@ -134,7 +134,7 @@ public interface Run extends AutoCloseable {
           }
           await();
           return;
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
           interrupted = true;
         }
       }

@@ -198,7 +198,7 @@ final class StartedRun implements Run {
   public RunOutcome outcome() throws InterruptedException {
     try {
       return result.get();
-    } catch (ExecutionException e) {
+    } catch (ExecutionException _) {
       throw failed(result.exceptionNow());
     }
   }
@@ -212,9 +212,9 @@ final class StartedRun implements Run {
   public Optional<RunReport> await(Duration max) throws InterruptedException {
     try {
       return Optional.of(result.get(max.toNanos(), TimeUnit.NANOSECONDS).report());
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       return Optional.empty();
-    } catch (ExecutionException e) {
+    } catch (ExecutionException _) {
       throw failed(result.exceptionNow());
     }
   }

@@ -60,7 +60,7 @@ final class TestDescriber {
             throw new IllegalStateException(
                 "cannot describe %s: %s".formatted(asked.test, e.getCause()), e.getCause());
       }
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       throw new IllegalStateException(
           "cannot describe %s: its constructor and plan did not return within %s; move slow work to setUp or prepare"
               .formatted(asked.test, Formats.duration(timeout)));

@@ -50,7 +50,7 @@ class JourneyLengthTest {
             try {
               it.pause(ofMinutes(1));
               it.step("read", () -> it.require("works", false));
-            } catch (Exception e) {
+            } catch (Exception _) {
               // continues after any error
             }
           }
@@ -60,7 +60,7 @@ class JourneyLengthTest {
         DebugRun.of(
             Orca.test(
                 () ->
-                    parameters ->
+                    _ ->
                         Plan.named("shop")
                             .load("visitors", ARRIVALS)
                             .scenario("watch", endless)
@@ -76,7 +76,7 @@ class JourneyLengthTest {
   private static Orca.Builder test(LoadProfile load) {
     return Orca.test(
         () ->
-            parameters ->
+            _ ->
                 Plan.named("shop")
                     .load("visitors", load)
                     .scenario(

@@ -41,7 +41,7 @@ class LateWorkloadsTest {
   }
 
   private static Orca.Builder run(Plan.Builder plan) {
-    return new Script().plan(parameters -> plan.build()).run().drones(3);
+    return new Script().plan(_ -> plan.build()).run().drones(3);
   }
 
   @Test
@@ -79,7 +79,7 @@ class LateWorkloadsTest {
     Plan.Builder plan =
         Plan.named("stopped")
             .load("first", arrivalRate(perSecond(5)).hold(ofHours(1)))
-            .scenario("a", it -> begun.countDown())
+            .scenario("a", _ -> begun.countDown())
             .load("after", arrivalRate(perSecond(5)).hold(ofSeconds(20)))
             .startAfter("first")
             .scenario("b", Script::step)

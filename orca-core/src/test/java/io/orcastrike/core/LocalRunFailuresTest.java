@@ -33,7 +33,7 @@ class LocalRunFailuresTest {
     Script script =
         new Script()
             .setUp(
-                parameters -> {
+                _ -> {
                   throw new IllegalStateException("no target");
                 })
             .tearDown(values::add);
@@ -54,7 +54,7 @@ class LocalRunFailuresTest {
     Script script =
         new Script()
             .prepare(
-                context -> {
+                _ -> {
                   preparing.countDown();
                   preparing.await(); // the first refusal ends the run
                   throw new NoClassDefFoundError("com/example/Client");
@@ -93,7 +93,7 @@ class LocalRunFailuresTest {
     Script script =
         new Script()
             .prepare(
-                context -> {
+                _ -> {
                   throw new IllegalStateException("no target" + ", nowhere".repeat(100_000));
                 });
     RunReport report = script.run().start().await();
@@ -107,11 +107,11 @@ class LocalRunFailuresTest {
     Script script =
         new Script()
             .plan(
-                parameters -> {
+                _ -> {
                   if (first.poll() == null) {
                     throw new IllegalStateException("secret \"x\" is not set");
                   }
-                  return Script.plan(iterations(1), it -> {});
+                  return Script.plan(iterations(1), _ -> {});
                 });
     RunReport report = script.run().start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
@@ -127,7 +127,7 @@ class LocalRunFailuresTest {
                   throw new IllegalStateException("still open on " + drone);
                 })
             .tearDown(
-                values -> {
+                _ -> {
                   throw new AssertionError("target is gone");
                 });
     RunReport report = script.run().drones(2).start().await();
@@ -154,8 +154,7 @@ class LocalRunFailuresTest {
                     String secret = parameters.secret("token").reveal();
                     return asName ? Map.of(secret, "x") : Map.of("auth", "Bearer " + secret);
                   });
-      RunReport report =
-          script.run().secrets(name -> Optional.of("sesame")).drones(2).start().await();
+      RunReport report = script.run().secrets(_ -> Optional.of("sesame")).drones(2).start().await();
       assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
       assertThat(report.reasons().getFirst()).contains("setUp returned a secret");
       assertThat(report.toString()).doesNotContain("sesame");
@@ -167,17 +166,17 @@ class LocalRunFailuresTest {
   void rejectsNullFromSetUp() throws Exception {
     Map<String, String> values = new HashMap<>();
     values.put("url", null);
-    RunReport report = new Script().setUp(parameters -> values).run().start().await();
+    RunReport report = new Script().setUp(_ -> values).run().start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
     assertThat(report.reasons().getFirst()).contains("setUp", "null", "url");
-    RunReport nothing = new Script().setUp(parameters -> null).run().start().await();
+    RunReport nothing = new Script().setUp(_ -> null).run().start().await();
     assertThat(nothing.verdict()).isEqualTo(Verdict.NOT_PREPARED);
     assertThat(nothing.reasons().getFirst()).contains("setUp returned null");
   }
 
   @Test
   void rejectsOversizedSetUpResult() throws Exception {
-    Script script = new Script().setUp(parameters -> Map.of("x", "y".repeat(40_000)));
+    Script script = new Script().setUp(_ -> Map.of("x", "y".repeat(40_000)));
     RunReport report = script.run().start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
     assertThat(report.reasons().getFirst()).contains("at most 32,768", "40,001");
@@ -196,7 +195,7 @@ class LocalRunFailuresTest {
     Script script =
         new Script()
             .prepare(
-                context -> {
+                _ -> {
                   preparing.countDown();
                   new CountDownLatch(1).await();
                 });
@@ -217,20 +216,20 @@ class LocalRunFailuresTest {
     Script script =
         new Script()
             .prepare(
-                context -> {
+                _ -> {
                   preparing.countDown();
                   boolean waiting = true;
                   while (waiting) {
                     try {
                       stubborn.await();
                       waiting = false;
-                    } catch (InterruptedException e) {
+                    } catch (InterruptedException _) {
                       // it does not listen; but the engine has said what it wants
                       stubborn.countDown();
                     }
                   }
                 })
-            .cleanup(drone -> cleaned.countDown());
+            .cleanup(_ -> cleaned.countDown());
     Run run = script.run().start();
     preparing.await();
     run.stop("Ctrl-C");
@@ -243,7 +242,7 @@ class LocalRunFailuresTest {
   @Test
   void reportsNotCompletedWhenLoadCrashes() throws Exception {
     Script script =
-        new Script().load(arrivalRate(perSecond(20)).hold(Duration.ofMillis(500)), it -> {});
+        new Script().load(arrivalRate(perSecond(20)).hold(Duration.ofMillis(500)), _ -> {});
     RunReport report = script.run().clock(new BreakingClock()).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_COMPLETED);
     assertThat(report.reasons())

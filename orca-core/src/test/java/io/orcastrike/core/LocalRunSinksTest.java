@@ -79,7 +79,7 @@ class LocalRunSinksTest {
     Script script =
         new Script()
             .setUp(
-                parameters -> {
+                _ -> {
                   throw new IllegalStateException("no target");
                 });
     script.run().sink(sink).start().await();
@@ -150,7 +150,7 @@ class LocalRunSinksTest {
             }
           }
         };
-    Script script = load().tearDown(values -> loaded.countDown());
+    Script script = load().tearDown(_ -> loaded.countDown());
     Run run = script.run().sink(slow).start();
     RunReport report = run.await();
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);

@@ -113,7 +113,7 @@ class LocalRunTest {
 
   @Test
   void supportsMoreDronesThanIterations() throws Exception {
-    RunReport report = new Script().load(iterations(2), it -> {}).run().drones(4).start().await();
+    RunReport report = new Script().load(iterations(2), _ -> {}).run().drones(4).start().await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(report.iterationTotals().succeeded()).isEqualTo(2);
     assertThat(report.drones())
@@ -128,7 +128,7 @@ class LocalRunTest {
     Map<String, String> values = Map.of("url", "http://localhost:1", "snow", "\u2603\"\n");
     Script script =
         new Script()
-            .setUp(parameters -> values)
+            .setUp(_ -> values)
             .prepare(context -> seen.add(context.values()))
             .tearDown(seen::add);
     assertThat(script.run().drones(2).start().await().verdict()).isEqualTo(Verdict.PASSED);
@@ -154,7 +154,7 @@ class LocalRunTest {
     Script script =
         new Script()
             .prepare(context -> context.parameters().text("asked in prepare", ""))
-            .tearDown(values -> {});
+            .tearDown(_ -> {});
     RunReport report =
         script.run().parameter("asked in prepare", "1").parameter("raet", "2").start().await();
     assertThat(warnings(report))
@@ -206,7 +206,7 @@ class LocalRunTest {
     Script script =
         new Script()
             .setUp(
-                parameters -> {
+                _ -> {
                   throw new IllegalStateException("no target");
                 })
             .prepare(context -> context.parameters().text("colour"));
@@ -273,7 +273,7 @@ class LocalRunTest {
                         .threshold(Metric.max().step("key ***").below(Duration.ofHours(1)))
                         .build());
 
-    RunReport report = script.run().secrets(name -> Optional.of("sesame")).start().await();
+    RunReport report = script.run().secrets(_ -> Optional.of("sesame")).start().await();
 
     assertThat(report.verdict()).isEqualTo(Verdict.PASSED);
     assertThat(report.toString()).doesNotContain("sesame");
@@ -285,11 +285,11 @@ class LocalRunTest {
         new Script()
             .prepare(context -> context.parameters().secret("token"))
             .tearDown(
-                values -> {
+                _ -> {
                   throw new IllegalStateException("the server said sesame");
                 });
 
-    RunReport report = script.run().secrets(name -> Optional.of("sesame")).start().await();
+    RunReport report = script.run().secrets(_ -> Optional.of("sesame")).start().await();
 
     assertThat(report.warnings().toString()).contains("the server said ***");
   }
@@ -308,11 +308,11 @@ class LocalRunTest {
                 })
             .load(
                 iterations(3),
-                it -> {
+                _ -> {
                   throw new IllegalStateException("denied for sesame-open-sesame");
                 })
             .cleanup(
-                drone -> {
+                _ -> {
                   throw new IllegalStateException("still open: sesame-open-sesame");
                 });
     RunReport report =
@@ -337,10 +337,10 @@ class LocalRunTest {
     Script script =
         new Script()
             .plan(
-                parameters ->
+                _ ->
                     Plan.named("tiny")
                         .load("load", iterations(3))
-                        .scenario("scenario", it -> {})
+                        .scenario("scenario", _ -> {})
                         .feed(Feeder.csv("no-such-file.csv"))
                         .build());
     assertThatThrownBy(() -> script.run().start()).hasMessageContaining("no-such-file.csv");
@@ -350,8 +350,7 @@ class LocalRunTest {
   @Test
   void rejectsNondeterministicPlanAndReportsFirstDifference() throws Exception {
     Queue<Integer> totals = new ConcurrentLinkedQueue<>(List.of(5, 6, 7));
-    Script script =
-        new Script().plan(parameters -> Script.plan(iterations(totals.remove()), it -> {}));
+    Script script = new Script().plan(_ -> Script.plan(iterations(totals.remove()), _ -> {}));
     RunReport report = script.run().drones(2).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NOT_PREPARED);
     assertThat(report.reasons())
@@ -369,14 +368,14 @@ class LocalRunTest {
     Script script =
         new Script()
             .plan(
-                parameters ->
+                _ ->
                     Plan.named("tiny")
                         .load("arrivals", arrivalRate(perSecond(19)).hold(Duration.ofMillis(300)))
                         .scenario("a", it -> it.pause(Duration.ofMillis(5)))
                         .load(
                             "users",
                             users(3).pacing(Duration.ofMillis(20)).hold(Duration.ofMillis(300)))
-                        .scenario("b", it -> {})
+                        .scenario("b", _ -> {})
                         .build());
     RunReport report = script.run().jvmWarmUp(JvmWarmUp.CODE).drones(3).start().await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
@@ -429,7 +428,7 @@ class LocalRunTest {
             default -> Verdict.FAILED;
           };
       int drones = 1 + new SplittableRandom(seed).nextInt(4);
-      run = new Script().plan(parameters -> plan(seed)).run().seed(seed).drones(drones).start();
+      run = new Script().plan(_ -> plan(seed)).run().seed(seed).drones(drones).start();
     }
 
     boolean isStopped() {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class OrcaBuilderTest {
   private final Orca.Builder builder =
       Orca.test(
-          address -> {
+          _ -> {
             throw new AssertionError("no run starts");
           },
           "shop");
@@ -33,7 +33,7 @@ class OrcaBuilderTest {
         .note("first")
         .maxLag(Duration.ofSeconds(1))
         .maxDuration(Duration.ofMinutes(1))
-        .results(runId -> Path.of("out"));
+        .results(_ -> Path.of("out"));
 
     Orca.Builder copy = builder.copy();
 
@@ -66,7 +66,7 @@ class OrcaBuilderTest {
   void asksTheSourcesOfSecretsInOrder() {
     builder
         .secrets(name -> Optional.of(name).filter("a"::equals))
-        .secrets(name -> Optional.of("second"));
+        .secrets(_ -> Optional.of("second"));
 
     assertThat(builder.secrets.apply("a")).contains("a");
     assertThat(builder.secrets.apply("b")).contains("second");

@@ -48,9 +48,9 @@ class ProtocolSupportTest {
               drones.add(drone);
               drone.count("received", 1_000);
             })
-        .load(iterations(3), it -> drones.getFirst().count("received", 1))
+        .load(iterations(3), _ -> drones.getFirst().count("received", 1))
         .cleanup(
-            name -> {
+            _ -> {
               drones.getFirst().count("received", 10);
               drones.getFirst().record("delay", 7);
             });
@@ -67,7 +67,7 @@ class ProtocolSupportTest {
     Duration warmUp = Duration.ofMinutes(1);
     script.load(
         arrivalRate(perSecond(20)).hold(warmUp.multipliedBy(2)).warmUp(warmUp),
-        it -> {
+        _ -> {
           drones.getFirst().count("received", 1);
           counted.countDown();
         });

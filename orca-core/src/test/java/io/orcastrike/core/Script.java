@@ -21,12 +21,11 @@ import java.util.function.Function;
 /** A configurable load test that records the calls it receives. */
 public final class Script {
   public final Queue<String> calls = new ConcurrentLinkedQueue<>();
-  private Function<Parameters, Plan> plan =
-      parameters -> plan(iterations(12).users(3), Script::step);
-  private SetUp setUp = parameters -> Map.of();
-  private Action<DroneContext> prepare = context -> {};
-  private Action<Map<String, String>> tearDown = values -> {};
-  private Action<String> cleanup = drone -> {};
+  private Function<Parameters, Plan> plan = _ -> plan(iterations(12).users(3), Script::step);
+  private SetUp setUp = _ -> Map.of();
+  private Action<DroneContext> prepare = _ -> {};
+  private Action<Map<String, String>> tearDown = _ -> {};
+  private Action<String> cleanup = _ -> {};
 
   public interface SetUp {
     Map<String, String> call(Parameters parameters) throws Exception;
@@ -41,7 +40,7 @@ public final class Script {
   }
 
   public Script load(LoadProfile profile, Scenario body) {
-    return plan(parameters -> plan(profile, body));
+    return plan(_ -> plan(profile, body));
   }
 
   public Script plan(Function<Parameters, Plan> given) {

@@ -35,7 +35,7 @@ public record SimulatedBalance(long planned, List<IterationTotals> drones) {
       List<Loss> losses) {
     LoadProfile load =
         LoadProfile.arrivalRate(Rate.perSecond(rate)).hold(Duration.ofSeconds(seconds));
-    Plan plan = Plan.named("simulated").load("load", load).scenario("nothing", it -> {}).build();
+    Plan plan = Plan.named("simulated").load("load", load).scenario("nothing", _ -> {}).build();
     PlanOverrides shape = new PlanOverrides(0, 1, Optional.empty());
     RunPlan planned = RunPlan.of(plan, shape, SimulatedBalance.class.getClassLoader());
     IterationBalance balance =

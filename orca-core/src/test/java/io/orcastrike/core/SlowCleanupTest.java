@@ -82,7 +82,7 @@ class SlowCleanupTest {
     Stream.of(thresholds).forEach(plan::threshold);
     return new Script()
         .prepare(drones::add)
-        .plan(parameters -> plan.build())
+        .plan(_ -> plan.build())
         .cleanup(
             name -> {
               mayEnd.await();

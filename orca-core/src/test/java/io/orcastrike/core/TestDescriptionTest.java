@@ -35,7 +35,7 @@ class TestDescriptionTest {
       reads.accept(parameters);
       return Plan.named("shop")
           .load("buyers", users(parameters.integer("users", 4)).hold(MINUTE))
-          .scenario("buy", it -> {})
+          .scenario("buy", _ -> {})
           .build();
     }
 
@@ -121,7 +121,7 @@ class TestDescriptionTest {
 
   @Test
   void throwsForWrongValue() {
-    assertThatThrownBy(reading(given -> {}).parameter("users", "many")::describe)
+    assertThatThrownBy(reading(_ -> {}).parameter("users", "many")::describe)
         .isInstanceOf(ParameterException.class)
         .hasMessageContaining("must be an integer");
   }
@@ -144,7 +144,7 @@ class TestDescriptionTest {
               given.text("db", "jdbc:postgresql://db/shop?password=hunter2");
             });
 
-    assertThat(test.secrets(name -> Optional.of("481516")).describe().parameters())
+    assertThat(test.secrets(_ -> Optional.of("481516")).describe().parameters())
         .containsExactly(
             optional("code-***", Type.INTEGER, "***"),
             optional("db", Type.TEXT, "jdbc:postgresql://db/shop?password=***"),
@@ -156,10 +156,10 @@ class TestDescriptionTest {
     CountDownLatch interrupted = new CountDownLatch(1);
     Orca.Builder test =
         reading(
-            given -> {
+            _ -> {
               try {
                 new CountDownLatch(1).await(1, TimeUnit.MINUTES);
-              } catch (InterruptedException e) {
+              } catch (InterruptedException _) {
                 interrupted.countDown();
               }
             });

@@ -17,7 +17,7 @@ class ForwardingSinkTest {
         Proxy.newProxyInstance(
             ResultSink.class.getClassLoader(),
             new Class<?>[] {ResultSink.class},
-            (proxy, method, arguments) -> {
+            (_, method, _) -> {
               calls.add(method);
 
               return method.getReturnType() == boolean.class ? true : "sink";
@@ -38,7 +38,7 @@ class ForwardingSinkTest {
         Proxy.newProxyInstance(
             IntervalSink.class.getClassLoader(),
             new Class<?>[] {IntervalSink.class},
-            (proxy, method, arguments) -> "sink");
+            (_, _, _) -> "sink");
 
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new ForwardingSink((ResultSink) sink) {}.name())

@@ -71,7 +71,7 @@ final class ElasticsearchConnection implements AutoCloseable {
 
   /** The client logs the Warning headers of each response. */
   private static HttpResponseInterceptor maskWarnings(ElasticsearchAddress server) {
-    return (response, context) -> {
+    return (response, _) -> {
       for (Header warning : response.getHeaders("Warning")) {
         response.removeHeader(warning);
         response.addHeader("Warning", server.mask().apply(warning.getValue()));

@@ -140,7 +140,7 @@ final class ExistingStreams {
         (name, stream) -> {
           String namespace = name.substring(name.lastIndexOf('-') + 1);
           Group group = new Group(namespace, Retention.of(stream.path("lifecycle")));
-          groups.computeIfAbsent(group, any -> new ArrayList<>()).add(name);
+          groups.computeIfAbsent(group, _ -> new ArrayList<>()).add(name);
         });
     return groups;
   }

@@ -36,7 +36,7 @@ record RequestError(int status, @Nullable ErrorCause cause) {
     }
     try (InputStream body = response.getEntity().getContent()) {
       return new RequestError(status, ErrorResponse.of(error -> error.withJson(body)).error());
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException _) {
       return new RequestError(status, null); // e.g. a proxy's HTML page
     }
   }

@@ -23,7 +23,7 @@ record Retention(Optional<String> time) {
     return new Retention(
         Optional.of(lifecycle.path("data_retention").asText())
             .filter(TIME.asMatchPredicate())
-            .filter(any -> lifecycle.path("enabled").asBoolean(true)));
+            .filter(_ -> lifecycle.path("enabled").asBoolean(true)));
   }
 
   /** Returns the lifecycle of a template or a data stream. */

@@ -123,7 +123,7 @@ class CredentialsTest {
         texts.add(asked.toString());
         capture(() -> ElasticsearchSink.to(asked).build().check());
         capture(() -> ElasticsearchSetup.of(asked).install());
-        sink = settings(asked).pause(backoff -> healed(server)).build();
+        sink = settings(asked).pause(_ -> healed(server)).build();
         Deliveries.deliver(sink, REPORT);
         texts.add(sink.delivery().toString());
       }
@@ -147,7 +147,7 @@ class CredentialsTest {
       server.warn("warned of " + PAIR);
       capture(() -> ElasticsearchSink.to(asked).build().check());
       capture(() -> ElasticsearchSetup.of(asked).install());
-      sink = settings(asked).pause(backoff -> healed(server)).build();
+      sink = settings(asked).pause(_ -> healed(server)).build();
       Deliveries.deliver(sink, REPORT);
     }
     logged.list.forEach(event -> texts.add(event.getFormattedMessage()));

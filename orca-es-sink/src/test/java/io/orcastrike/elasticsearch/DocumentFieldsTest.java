@@ -98,7 +98,7 @@ class DocumentFieldsTest {
       unwritten.get(dataset(document)).removeAll(fields(document).keySet());
     }
 
-    assertThat(unwritten).allSatisfy((dataset, fields) -> assertThat(fields).isEmpty());
+    assertThat(unwritten).allSatisfy((_, fields) -> assertThat(fields).isEmpty());
   }
 
   @Test

@@ -38,7 +38,7 @@ class ElasticsearchSinkContractTest extends ResultSinkContract {
   protected ResultSink sink() {
     String own = Deliveries.namespace();
     namespace = namespace == null ? own : namespace;
-    return ElasticsearchSink.to(api.server()).namespace(own).folder(run -> folder).build();
+    return ElasticsearchSink.to(api.server()).namespace(own).folder(_ -> folder).build();
   }
 
   @Override

@@ -135,7 +135,7 @@ class ExactlyOnceTest {
         ElasticsearchSink.to(ElasticsearchAddress.at(server.url()))
             .clock(new ManualClock())
             .pause(
-                backoff -> {
+                _ -> {
                   problems.add(sink.delivery().text());
                   assertThat(problems).hasSizeLessThan(20);
                   atPause.run();

@@ -258,7 +258,7 @@ class FaultsTest {
   @Test
   void canBeInterruptedWhileServerHangs() throws Exception {
     server.hold();
-    sink = settings().pause(backoff -> problems.add("a pause")).build();
+    sink = settings().pause(_ -> problems.add("a pause")).build();
     List<Exception> thrown = new ArrayList<>();
     Thread thread =
         Thread.ofPlatform()
@@ -289,7 +289,7 @@ class FaultsTest {
   private ElasticsearchSink.Builder settings() {
     return ElasticsearchSink.to(ElasticsearchAddress.at(server.url()))
         .clock(new ManualClock())
-        .folder(run -> folder);
+        .folder(_ -> folder);
   }
 
   private ElasticsearchSink newSink() {
@@ -301,7 +301,7 @@ class FaultsTest {
     sink =
         settings()
             .pause(
-                backoff -> {
+                _ -> {
                   problems.add(sink.delivery().text());
                   assertThat(problems).hasSizeLessThan(MAX_PAUSES);
                   Stream.of(atPause).forEach(Runnable::run);

@@ -256,7 +256,7 @@ public final class FaultyElasticsearch implements AutoCloseable {
           send(exchange, 400, Fault.error(400, "unknown", path).body());
         }
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

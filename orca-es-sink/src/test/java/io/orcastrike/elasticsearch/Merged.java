@@ -25,7 +25,7 @@ final class Merged {
       JsonNode histogram = document.at(field);
       if (!histogram.isMissingNode()) {
         add(
-            builders.computeIfAbsent(group.apply(document), key -> new DistributionBuilder()),
+            builders.computeIfAbsent(group.apply(document), _ -> new DistributionBuilder()),
             histogram);
       }
     }

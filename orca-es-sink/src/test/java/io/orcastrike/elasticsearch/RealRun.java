@@ -69,11 +69,11 @@ public record RealRun(
     String namespace = Deliveries.namespace();
     Duration patient = Duration.ofHours(1);
     Run run =
-        Orca.test(() -> parameters -> plan())
+        Orca.test(() -> _ -> plan())
             .drones(3)
             .maxLag(patient)
             .tag("team.name", "checkout")
-            .results(runId -> folder)
+            .results(_ -> folder)
             .probe(new SteadyProbe())
             .sink(sink(api, namespace, folder))
             .start();
@@ -83,7 +83,7 @@ public record RealRun(
   }
 
   private static ElasticsearchSink sink(RestApi api, String namespace, Path folder) {
-    return ElasticsearchSink.to(api.server()).namespace(namespace).folder(run -> folder).build();
+    return ElasticsearchSink.to(api.server()).namespace(namespace).folder(_ -> folder).build();
   }
 
   /** Reports one value for the whole run. */

@@ -49,7 +49,7 @@ class RealRunAgainTest {
     List<Thread> threads =
         List.of(1, 2).stream()
             .map(
-                number ->
+                _ ->
                     Thread.ofPlatform()
                         .start(
                             () -> {

@@ -159,7 +159,7 @@ class RealRunTest {
   @Test
   void documentFiguresMatchItsHistograms() {
     for (JsonNode document : series) {
-      Distribution own = Merged.of(List.of(document), "/orca/time/ms", any -> "").get("");
+      Distribution own = Merged.of(List.of(document), "/orca/time/ms", _ -> "").get("");
       assertThat(own.count()).isEqualTo(document.at("/orca/count").asLong());
       assertThat(document.at("/orca/time/p99_ms").asDouble() * 1_000)
           .isCloseTo(own.percentile(99).orElseThrow(), Offset.offset(1e-6));

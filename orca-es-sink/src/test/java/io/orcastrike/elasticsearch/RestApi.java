@@ -112,7 +112,7 @@ public record RestApi(URI url, String authorization, HttpClient client) {
     try {
       return send("GET", "/_cluster/health?wait_for_status=yellow&timeout=1s", "").statusCode()
           == 200;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

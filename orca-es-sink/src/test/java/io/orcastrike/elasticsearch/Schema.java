@@ -161,7 +161,7 @@ public final class Schema {
 
   private static void add(String dataset, Type type, String... fields) {
     for (String field : fields) {
-      DATASETS.computeIfAbsent(dataset, unused -> new TreeMap<>()).put(field, type);
+      DATASETS.computeIfAbsent(dataset, _ -> new TreeMap<>()).put(field, type);
     }
   }
 

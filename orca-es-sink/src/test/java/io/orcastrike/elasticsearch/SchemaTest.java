@@ -30,7 +30,7 @@ class SchemaTest {
     Map<String, Schema.Type> types = new HashMap<>();
     for (Map<String, Schema.Type> fields : Schema.datasets().values()) {
       fields.forEach(
-          (field, type) -> assertThat(types.merge(field, type, (a, b) -> a)).isEqualTo(type));
+          (field, type) -> assertThat(types.merge(field, type, (a, _) -> a)).isEqualTo(type));
     }
   }
 

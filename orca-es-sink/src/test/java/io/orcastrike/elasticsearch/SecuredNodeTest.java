@@ -345,7 +345,7 @@ class SecuredNodeTest {
         ElasticsearchSink.to(server)
             .namespace(namespace)
             .pause(
-                backoff -> {
+                _ -> {
                   problems.add(sink.delivery().text());
                   if (problems.size() == 1) {
                     fix.run();
@@ -370,7 +370,7 @@ class SecuredNodeTest {
     sink =
         ElasticsearchSink.to(server)
             .pause(
-                backoff -> {
+                _ -> {
                   throw new InterruptedException();
                 })
             .build();

@@ -111,7 +111,7 @@ public record Coordinates(
       return parts.matches()
           ? Optional.of(TIME.parse(parts.group(1), Instant::from))
           : Optional.empty();
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       return Optional.empty(); // digits that are no date
     }
   }

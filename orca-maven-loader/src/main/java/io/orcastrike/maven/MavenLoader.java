@@ -136,7 +136,7 @@ public final class MavenLoader implements TestLoader {
     private Duration timeout = Duration.ofSeconds(30);
     private Duration deadline = Duration.ofMinutes(10);
     private long maxBytes = 1_000_000_000;
-    private Consumer<String> progress = line -> {};
+    private Consumer<String> progress = _ -> {};
     private Clock clock = Clock.system();
 
     private Builder() {}

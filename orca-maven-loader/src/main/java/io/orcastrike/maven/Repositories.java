@@ -208,7 +208,7 @@ final class Repositories implements AutoCloseable {
       if (session().getCache().get(session(), CONNECTIONS) instanceof Closeable connections) {
         connections.close();
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // they are unusable either way
     } finally {
       context.close();

@@ -91,9 +91,9 @@ record RepositoryError(RemoteRepository repository, Kind kind, String text) {
       case ChecksumFailureException e ->
           new RepositoryError(repository, Kind.CHECKSUM, "checksum mismatch: " + e.getMessage());
       case HttpResponseException e -> status(repository, e.getStatusCode());
-      case ConnectTimeoutException e ->
+      case ConnectTimeoutException _ ->
           new RepositoryError(repository, Kind.UNREACHABLE, "connect timed out");
-      case RepositoryOfflineException e ->
+      case RepositoryOfflineException _ ->
           new RepositoryError(repository, Kind.OFFLINE, "skipped (offline)");
       default -> null;
     };

@@ -32,13 +32,13 @@ final class ResolutionTask {
       Thread.Builder thread = Thread.ofPlatform().daemon().name("orca-maven");
       try {
         return TimeLimit.call(thread, options.deadline(), () -> query.execute(resolver));
-      } catch (TimeoutException e) {
+      } catch (TimeoutException _) {
         throw TestNotFoundException.of(
             "%s was not resolved within %s".formatted(wanted, Formats.duration(options.deadline())),
             repositories.described(),
             "a slow repository or network; %s".formatted(progress.text()),
             "again; completed downloads are cached");
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
         throw TestNotFoundException.of(
             "resolution of %s was interrupted".formatted(wanted),

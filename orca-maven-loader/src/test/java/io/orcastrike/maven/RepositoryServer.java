@@ -140,7 +140,7 @@ public final class RepositoryServer implements AutoCloseable {
   private boolean waitForClose(long max, TimeUnit unit) {
     try {
       return closed.await(max, unit);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return true;
     }

@@ -380,7 +380,7 @@ class TroubleTest {
       try (Socket client = server.accept()) {
         client.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(US_ASCII));
         client.getInputStream().readAllBytes(); // closing earlier would reset the connection
-      } catch (IOException e) {
+      } catch (IOException _) {
         // The client has given up, or the test is over.
       }
     }

@@ -44,7 +44,7 @@ final class AsyncPublisher {
     try {
       link.publish(channel, message)
           .whenComplete(
-              (receivers, failure) -> {
+              (_, failure) -> {
                 room.release(bytes);
                 if (failure != null) {
                   unreported.compareAndSet(null, answers.explain(failure));
@@ -74,7 +74,7 @@ final class AsyncPublisher {
     boolean interrupted = Thread.interrupted();
     try {
       awaitRoom(MAX_BYTES);
-    } catch (IOException e) {
+    } catch (IOException _) {
       interrupted = true;
     }
     if (interrupted) {

@@ -88,7 +88,7 @@ final class ConnectionMonitor implements AutoCloseable {
           reconnect();
         }
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -164,7 +164,7 @@ final class ConnectionMonitor implements AutoCloseable {
     disconnectCause = new IOException("the transport is closed");
     try {
       thread.join(timing.connecting());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

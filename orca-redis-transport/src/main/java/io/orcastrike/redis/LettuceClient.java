@@ -200,7 +200,7 @@ final class LettuceClient implements AutoCloseable {
         CompletableFuture.allOf(
                 byDns.shutdownAsync(0, max, TimeUnit.MILLISECONDS),
                 byJvm.shutdownAsync(0, max, TimeUnit.MILLISECONDS))
-            .handle((result, failure) -> true);
+            .handle((_, _) -> true);
     Waits.completeAfter(CLOSING.toNanos(), closed, false).join();
     resources.shutdown(0, max, TimeUnit.MILLISECONDS).awaitUninterruptibly(max);
     releaseThread();

@@ -94,7 +94,7 @@ public final class RedisAddress {
       }
       String secret = PercentEncoding.decode(userAndPassword[1], StandardCharsets.UTF_8);
       return as(name, () -> secret);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       // Its message would show a part of the password.
       throw new IllegalArgumentException(
           "user and password must be percent-encoded (%s)".formatted(Addresses.rejected(uri)));

@@ -72,7 +72,7 @@ final class RedisConnection implements AutoCloseable {
     CompletionStage<Long> sent = publishing.async().publish(channel, message);
     LettuceClient.releaseThread();
     bytesInFlight.addAndGet(message.length);
-    return sent.whenComplete((receivers, failure) -> bytesInFlight.addAndGet(-message.length));
+    return sent.whenComplete((_, _) -> bytesInFlight.addAndGet(-message.length));
   }
 
   /** Subscribes to channels. One command for each, since only the first of several is confirmed. */
@@ -138,7 +138,7 @@ final class RedisConnection implements AutoCloseable {
   public void close() {
     CompletableFuture<Boolean> closed =
         CompletableFuture.allOf(publishing.closeAsync(), receiving.closeAsync())
-            .handle((result, failure) -> true);
+            .handle((_, _) -> true);
     Waits.completeAfter(TimeUnit.SECONDS.toNanos(1), closed, false).join();
   }
 

@@ -99,7 +99,7 @@ final class RedisConnector {
       throws IOException {
     try {
       return queryMaster(lettuce, sentinel, client.anonymous(sentinel), name);
-    } catch (RefusedException e) {
+    } catch (RefusedException _) {
       return queryMaster(lettuce, sentinel, client.uri(sentinel), name);
     }
   }

@@ -89,12 +89,12 @@ record SrvLookup(@Nullable HostAndPort server, RedisTimeouts timing) {
 
   private static String reason(ServiceName name, String asked, Exception e) {
     return switch (e) {
-      case NameNotFoundException none ->
+      case NameNotFoundException _ ->
           "%s was not found by the DNS server %s; check with 'dig SRV %1$s'".formatted(name, asked);
-      case CommunicationException silence ->
+      case CommunicationException _ ->
           "the DNS server %s did not respond to the query for %s; select another with ?dns=host:port"
               .formatted(asked, name);
-      case OperationNotSupportedException refusal ->
+      case OperationNotSupportedException _ ->
           "the DNS server %s refused the query for %s; select another with ?dns=host:port"
               .formatted(asked, name);
       default ->

@@ -44,7 +44,7 @@ public final class FaultProxy implements AutoCloseable {
       for (Socket socket : new Socket[] {client, server}) {
         try {
           socket.close();
-        } catch (IOException e) {
+        } catch (IOException _) {
           // is closed as far as can be
         }
       }
@@ -83,7 +83,7 @@ public final class FaultProxy implements AutoCloseable {
     for (Pair pair : pairs) {
       try {
         pair.client.setSoLinger(true, 0);
-      } catch (SocketException e) {
+      } catch (SocketException _) {
         // its connection has just ended by itself
       }
       pair.close();
@@ -111,7 +111,7 @@ public final class FaultProxy implements AutoCloseable {
         } else {
           join(client);
         }
-      } catch (IOException e) {
+      } catch (IOException _) {
         // the client is gone, the server is not there, or this is closed
       }
     }
@@ -144,9 +144,9 @@ public final class FaultProxy implements AutoCloseable {
           out.write(buffer, 0, n);
         }
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // one side is gone
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
       // In a black hole, the end of a connection is not heard of either.

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("machine")
 class LazyConnectionTest {
   private static final LoadTest TEST =
-      parameters ->
+      _ ->
           Plan.named("five")
               .load("callers", LoadProfile.iterations(5))
               .scenario("call", iteration -> iteration.step("nothing", () -> {}))
@@ -81,7 +81,7 @@ class LazyConnectionTest {
     try (RedisTransport lazy = RedisTransport.connectLazily(server.address())) {
       Swarm swarm = Swarm.on(lazy);
       ClassPathLoader loader = new ClassPathLoader(() -> TEST);
-      try (SwarmDrone drone = Orca.drone(loader, swarm).jvmWarmUp(JvmWarmUp.NONE).start();
+      try (SwarmDrone _ = Orca.drone(loader, swarm).jvmWarmUp(JvmWarmUp.NONE).start();
           Run run = Orca.test(() -> TEST).on(swarm).start()) {
         awaitFailure(lazy, "cannot be reached");
 

@@ -39,7 +39,7 @@ record RedisBinary(String name, Path file) implements RedisProgram {
         File file = ExecutableProvider.newJarResourceProvider(folder.toFile()).get();
         file.deleteOnExit();
         return Optional.of(new RedisBinary("embedded", file.toPath()));
-      } catch (IOException | RuntimeException e) {
+      } catch (IOException | RuntimeException _) {
         return Optional.empty();
       }
     }

@@ -191,7 +191,7 @@ class RedisErrorsTest {
     while (!server.isClosed()) {
       try (Socket connection = server.accept()) {
         connection.setSoLinger(true, 0);
-      } catch (IOException e) {
+      } catch (IOException _) {
         // The test has ended.
       }
     }

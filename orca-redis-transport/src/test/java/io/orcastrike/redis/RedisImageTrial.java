@@ -50,7 +50,7 @@ final class RedisImageTrial {
       return runs ? Optional.of(new RedisImage(image)) : Optional.empty();
     } catch (ExecutionException e) {
       leaveOut(image, e.getCause().toString());
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       leaveOut(image, "it was not there after %s s".formatted(MAX_SECONDS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -88,7 +88,7 @@ final class RedisImageTrial {
     DockerClient docker = DockerClientFactory.instance().client();
     try {
       docker.inspectImageCmd(image.asCanonicalNameString()).exec();
-    } catch (NotFoundException e) {
+    } catch (NotFoundException _) {
       docker
           .pullImageCmd(image.getUnversionedPart())
           .withTag(image.getVersionPart())

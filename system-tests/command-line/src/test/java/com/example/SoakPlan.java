@@ -32,7 +32,7 @@ public final class SoakPlan implements LoadTest {
     long writes = length.toSeconds() * RATE / WRITE_EVERY;
     return Plan.named("soak")
         .load("shoppers", arrivalRate(perSecond(DRONES * RATE)).hold(length))
-        .scenario("shop", it -> {})
+        .scenario("shop", _ -> {})
         .threshold(p95().scenario("shop").below(Duration.ofSeconds(1)).over(Duration.ofHours(1)))
         .threshold(errorRate().below(0.01))
         .threshold(targetMean("cpu").below(0.8))

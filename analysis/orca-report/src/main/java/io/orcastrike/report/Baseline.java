@@ -127,7 +127,7 @@ public final class Baseline {
    * stored, or if the stored runs of its load are all unreadable or do not fit into the heap.
    */
   public Conclusion check(RunReport report, Deliveries deliveries) {
-    return check(report, deliveries, new BaselineFolder(folder, ignored, report), any -> true);
+    return check(report, deliveries, new BaselineFolder(folder, ignored, report), _ -> true);
   }
 
   /**
@@ -161,8 +161,7 @@ public final class Baseline {
     Optional<RunReport> reference =
         stored.isEmpty() ? Optional.empty() : Optional.of(stored.getLast());
     Optional<Comparison> comparison =
-        reference.map(
-            any -> RunComparer.history(stored, runs.accepted(), ignored, report, settings));
+        reference.map(_ -> RunComparer.history(stored, runs.accepted(), ignored, report, settings));
     boolean isUnreadable = runs.isUnreadable();
     Optional<RunReport> other =
         stored.isEmpty() && isGood && !isUnreadable ? runs.closest() : Optional.empty();

@@ -145,7 +145,7 @@ final class BaselineFolder {
   private boolean skippedThisLoad() {
     try {
       return records.hasAny(unreadableIds);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return true; // it cannot be ruled out
     }
   }
@@ -183,7 +183,7 @@ final class BaselineFolder {
         throw new IOException("not a regular file: " + file);
       }
       return Optional.of(ResultJson.readConclusion(file).report());
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return Optional.empty(); // another job has removed it
     } catch (IOException e) {
       exceedsHeap = e.getCause() instanceof OutOfMemoryError;

@@ -103,7 +103,7 @@ public final class CapacityFinder {
     if (used.getAndSet(true)) {
       throw new IllegalStateException("the search has already been started");
     }
-    try (ResultFolder claimed = files.claim()) {
+    try (ResultFolder _ = files.claim()) {
       return search(listener);
     }
   }

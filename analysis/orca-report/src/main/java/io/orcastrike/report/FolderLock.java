@@ -57,7 +57,7 @@ final class FolderLock implements Closeable {
   private static boolean tryLock(FileChannel channel) {
     try {
       return channel.tryLock() != null;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return true; // Some network file systems have no locks, but can still take a report.
     }
   }
@@ -74,7 +74,7 @@ final class FolderLock implements Closeable {
       // Tells a process that has just opened the deleted file that its lock would be worthless.
       try {
         channel.write(ByteBuffer.allocate(1));
-      } catch (IOException e) {
+      } catch (IOException _) {
         // The disk is full. The folder is released all the same.
       }
     } finally {

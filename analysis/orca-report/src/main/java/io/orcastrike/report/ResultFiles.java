@@ -68,7 +68,7 @@ public final class ResultFiles implements ResultStore {
 
   /** Returns a store that writes into a folder, creating it if needed. */
   public static ResultFiles in(Path folder) {
-    return new ResultFiles(runId -> folder, Optional.empty());
+    return new ResultFiles(_ -> folder, Optional.empty());
   }
 
   /** Returns a store that writes into a subfolder named after the run's id. */

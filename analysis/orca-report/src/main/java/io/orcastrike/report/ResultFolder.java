@@ -81,7 +81,7 @@ public final class ResultFolder implements AutoCloseable {
         claimed.lock.close();
         throw e;
       }
-    } catch (ClosedByInterruptException e) {
+    } catch (ClosedByInterruptException _) {
       // The interrupt is meant for the run, which then ends with a report.
       Thread.interrupted();
       try {
@@ -189,7 +189,7 @@ public final class ResultFolder implements AutoCloseable {
     for (Path path : paths) {
       try {
         Files.deleteIfExists(path);
-      } catch (DirectoryNotEmptyException e) {
+      } catch (DirectoryNotEmptyException _) {
         // What is left in it is meant to stay.
       }
     }

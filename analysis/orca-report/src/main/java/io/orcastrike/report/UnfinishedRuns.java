@@ -58,9 +58,9 @@ final class UnfinishedRuns {
       if (report.isPresent()) {
         page = Optional.of(write(report.get(), previous));
       }
-    } catch (IOException | TestNotFoundException | RuntimeException | OutOfMemoryError e) {
+    } catch (IOException | TestNotFoundException | RuntimeException | OutOfMemoryError _) {
       return Optional.of(kept); // orca report says what is wrong
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return Optional.of(kept);
     }
@@ -74,7 +74,7 @@ final class UnfinishedRuns {
     RunReport report;
     try {
       report = ResultJson.read(result).report();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // It is damaged or from a later release, and must not block every further run.
       Files.copy(result, previous.resolve(PREFIX + "unreadable.json"), REPLACE_EXISTING);
       return;
@@ -87,7 +87,7 @@ final class UnfinishedRuns {
       throws IOException, TestNotFoundException, InterruptedException {
     try {
       return Optional.of(Orca.recover(run).report());
-    } catch (EOFException | FileAlreadyExistsException e) {
+    } catch (EOFException | FileAlreadyExistsException _) {
       return Optional.empty();
     }
   }

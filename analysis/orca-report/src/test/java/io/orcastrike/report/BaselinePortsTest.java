@@ -117,7 +117,7 @@ class BaselinePortsTest {
     assertThat(page()).contains("23 runs");
 
     check(baseline(), run(24).report());
-    assertThat(folder.resolve("kept").toFile().list((in, name) -> name.endsWith(".json")))
+    assertThat(folder.resolve("kept").toFile().list((_, name) -> name.endsWith(".json")))
         .hasSize(20)
         .noneMatch(name -> name.startsWith("shop--004"));
     check(baseline(), run(25).report());

@@ -76,7 +76,7 @@ class EmbeddingTest {
         .results(files)
         .sink(
             new ProgressLog(
-                line -> {
+                _ -> {
                   throw new IllegalStateException("log is full");
                 }))
         .start()
@@ -104,7 +104,7 @@ class EmbeddingTest {
   void keepsForeignFilesInThePrivateFolder() throws Exception {
     Path notes = Files.writeString(PrivateFolder.makeIn(folder).resolve("notes"), "mine");
 
-    test(Duration.ofMillis(200)).results(runId -> folder).start().await();
+    test(Duration.ofMillis(200)).results(_ -> folder).start().await();
 
     assertThat(PrivateFolder.in(folder).toFile().list()).containsExactly("notes");
     assertThat(notes).hasContent("mine");
@@ -114,7 +114,7 @@ class EmbeddingTest {
   void refusesToReplaceAForeignJournal() throws Exception {
     Path diary = Files.writeString(PrivateFolder.makeIn(folder).resolve("journal"), "Dear diary");
 
-    assertThatThrownBy(test(Duration.ofMillis(200)).results(runId -> folder)::start)
+    assertThatThrownBy(test(Duration.ofMillis(200)).results(_ -> folder)::start)
         .hasMessageContaining("in the way");
 
     assertThat(diary).hasContent("Dear diary");
@@ -181,11 +181,11 @@ class EmbeddingTest {
     Path journal = PrivateFolder.in(folder).resolve(JournalFile.NAME);
     Path copy = folder.resolve("copy");
     LoadTest test =
-        parameters ->
+        _ ->
             Plan.named("ended")
                 .load("once", LoadProfile.iterations(1))
                 .scenario("step", Script::step)
-                .finalCheck("copies the journal", run -> Files.copy(journal, copy))
+                .finalCheck("copies the journal", _ -> Files.copy(journal, copy))
                 .build();
     ClassPathLoader loader = new ClassPathLoader(() -> test);
     Orca.test(loader, loader.name())
@@ -382,6 +382,6 @@ class EmbeddingTest {
   }
 
   private static Orca.Builder test(Duration length) {
-    return new Script().load(arrivalRate(perSecond(20)).hold(length), it -> {}).run();
+    return new Script().load(arrivalRate(perSecond(20)).hold(length), _ -> {}).run();
   }
 }

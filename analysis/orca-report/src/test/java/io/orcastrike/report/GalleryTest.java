@@ -206,7 +206,7 @@ class GalleryTest {
             it -> {
               try {
                 call(it, "log in", 90, it.number() < refused ? 401 : 200);
-              } catch (Refusal e) {
+              } catch (Refusal _) {
                 it.leave("the login failed");
               }
               call(it, "search", 200);
@@ -352,7 +352,7 @@ class GalleryTest {
               call(it, "home", 50);
               try {
                 call(it, "logo", 50, 404);
-              } catch (Refusal e) {
+              } catch (Refusal _) {
                 call(it, "admin", 50, 401);
               }
             });
@@ -866,7 +866,7 @@ class GalleryTest {
     buyers()
         .scenario(
             "buy",
-            it -> {
+            _ -> {
               throw thrownAt(31);
             });
 
@@ -958,7 +958,7 @@ class GalleryTest {
             it -> {
               try {
                 call(it, "pay", 90, it.number() % 4 == 0 ? 500 : 200);
-              } catch (Refusal e) {
+              } catch (Refusal _) {
                 // as with continueOnFailure()
               }
               it.check("has a price", it.number() % 4 > 1);
@@ -1651,7 +1651,7 @@ class GalleryTest {
               boolean isRefused = it.number() >= first && it.number() < first + refused;
               try {
                 call(it, "log in", 900, isRefused ? 401 : 200);
-              } catch (Refusal e) {
+              } catch (Refusal _) {
                 if (leaves) {
                   it.leave("the login failed");
                 }
@@ -1701,7 +1701,7 @@ class GalleryTest {
             it -> {
               try {
                 call(it, "log in", 200, run.millis() >= second * 1_000L ? 401 : 200);
-              } catch (Refusal e) {
+              } catch (Refusal _) {
                 it.leave("the login failed");
               }
             })

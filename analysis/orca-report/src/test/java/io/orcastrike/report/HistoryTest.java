@@ -118,7 +118,7 @@ class HistoryTest {
       Files.createFile(records.resolve(String.format(Locale.ROOT, "%013d-old.json", i)));
     }
 
-    history().add(RunRecord.of(Conclusion.of(run(1).report(), Deliveries.NONE), ""), warning -> {});
+    history().add(RunRecord.of(Conclusion.of(run(1).report(), Deliveries.NONE), ""), _ -> {});
 
     assertThat(records.toFile().list()).hasSize(2_000).doesNotContain("0000000000000-old.json");
   }
@@ -336,7 +336,7 @@ class HistoryTest {
   }
 
   private List<RunRecord> records() throws IOException {
-    return history().read(file -> {});
+    return history().read(_ -> {});
   }
 
   private String page() throws IOException {

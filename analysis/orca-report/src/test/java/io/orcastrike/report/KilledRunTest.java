@@ -64,7 +64,7 @@ class KilledRunTest {
           .load("once", LoadProfile.iterations(3))
           .scenario(scenario, Script::step)
           .threshold(Metric.count().atLeast(3))
-          .finalCheck("copies", run -> Files.copy(journal(scratch), scratch.resolve("copy")))
+          .finalCheck("copies", _ -> Files.copy(journal(scratch), scratch.resolve("copy")))
           .build();
     }
 
@@ -139,7 +139,7 @@ class KilledRunTest {
       ResultFolder.clear(out);
     }
 
-    assertThat(out.resolve(".orca-previous").toFile().list((in, name) -> name.endsWith(".json")))
+    assertThat(out.resolve(".orca-previous").toFile().list((_, name) -> name.endsWith(".json")))
         .containsExactlyInAnyOrderElementsOf(
             IntStream.rangeClosed(3, 7).mapToObj("unfinished-run-%s.json"::formatted).toList());
     assertThat(out.toFile().list()).containsExactly(".orca-previous");
@@ -148,7 +148,7 @@ class KilledRunTest {
   @Test
   void isSetAsideByARunThatHasNotClaimedTheFolder() throws Exception {
     leave(out, "run-1", true);
-    LoadTest next = parameters -> Script.plan(LoadProfile.iterations(1), Script::step);
+    LoadTest next = _ -> Script.plan(LoadProfile.iterations(1), Script::step);
 
     builder(next, out).start().await();
 

@@ -204,7 +204,7 @@ class ResultFolderTest {
   @Test
   void refusesASecondRunEvenBeforeTheFirstHasAJournal() throws IOException {
     write(".orca-lock", ""); // as a killed process leaves it
-    try (ResultFolder first = ResultFolder.claim(out)) {
+    try (ResultFolder _ = ResultFolder.claim(out)) {
       assertRefused("in use");
       ResultFiles.in(out).conclude(SampleReports.passed(), Deliveries.NONE);
       assertRefused("in use");
@@ -217,7 +217,7 @@ class ResultFolderTest {
     run(SampleReports.passed());
     crash(out.resolve(".orca-previous"));
 
-    try (JournalFile open = JournalFile.open(out.resolve(".orca-previous/private/journal"))) {
+    try (JournalFile _ = JournalFile.open(out.resolve(".orca-previous/private/journal"))) {
       assertRefused("in use");
     }
   }
@@ -236,7 +236,7 @@ class ResultFolderTest {
   }
 
   private void run(RunReport report) throws IOException {
-    try (ResultFolder claimed = ResultFolder.claim(out)) {
+    try (ResultFolder _ = ResultFolder.claim(out)) {
       ResultFiles.in(out).conclude(report, Deliveries.NONE);
     }
   }

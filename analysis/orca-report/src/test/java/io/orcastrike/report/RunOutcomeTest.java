@@ -85,7 +85,7 @@ class RunOutcomeTest {
         test()
             .results(files)
             .sink(
-                new ForwardingSink(new ProgressLog(line -> {})) {
+                new ForwardingSink(new ProgressLog(_ -> {})) {
                   @Override
                   public void concluded(RunOutcome outcome) {
                     told.complete(outcome);

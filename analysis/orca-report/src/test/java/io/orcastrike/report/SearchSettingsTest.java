@@ -21,7 +21,7 @@ class SearchSettingsTest {
     Plan plan =
         Plan.named("shop")
             .load("shoppers", arrivalRate(perSecond(50)).hold(ofSeconds(300)))
-            .scenario("browse", it -> {})
+            .scenario("browse", _ -> {})
             .threshold(p95().below(ofSeconds(2)).over(ofSeconds(5)))
             .threshold(p95().eachRequest().below(ofSeconds(1)).over(window))
             .build();

@@ -221,7 +221,7 @@ final class SimulatedTeam {
   private void editTest() {
     double factor = steps == 1 ? 1.5 : 1 / 1.5;
     steps = 3 - steps;
-    truth.replaceAll((figure, value) -> value * factor);
+    truth.replaceAll((_, value) -> value * factor);
     build(Job.ACCEPT);
   }
 

@@ -76,7 +76,7 @@ final class Connection {
     key.cancel();
     try {
       channel.close();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // it is gone either way
     }
   }

@@ -21,7 +21,7 @@ public final class FastTarget {
               count.lazySet(count.getPlain() + requests);
               connection.answer(requests, answers);
             });
-    TargetConsole.start(loop.port(), line -> Long.toString(count.get()));
+    TargetConsole.start(loop.port(), _ -> Long.toString(count.get()));
     loop.run();
   }
 }

@@ -17,8 +17,8 @@ final class Figures {
 
   void add(String peer, String figure, double value) {
     values
-        .computeIfAbsent(peer, name -> new LinkedHashMap<>())
-        .computeIfAbsent(figure, name -> new ArrayList<>())
+        .computeIfAbsent(peer, _ -> new LinkedHashMap<>())
+        .computeIfAbsent(figure, _ -> new ArrayList<>())
         .add(value);
   }
 

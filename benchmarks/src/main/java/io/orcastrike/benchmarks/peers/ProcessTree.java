@@ -176,7 +176,7 @@ final class ProcessTree implements Closeable {
   private static String read(ProcessHandle process, String name) {
     try {
       return Files.readString(Path.of("/proc", Long.toString(process.pid()), name)).trim();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "";
     }
   }

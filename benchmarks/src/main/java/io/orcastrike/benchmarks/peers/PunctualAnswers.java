@@ -76,7 +76,7 @@ final class PunctualAnswers implements RequestLoop.Requests {
       try {
         next.connection().answer(1, answers);
         log.answered(next.number(), System.nanoTime() - first);
-      } catch (IOException e) {
+      } catch (IOException _) {
         // the client is gone, which the loop will see
       }
     }

@@ -40,7 +40,7 @@ final class Ratios {
 
   /** Adds a peer's next round. */
   void add(String row, Peer peer, CpuTime time) {
-    List<CpuTime> rounds = row(row).computeIfAbsent(peer.name(), name -> new ArrayList<>());
+    List<CpuTime> rounds = row(row).computeIfAbsent(peer.name(), _ -> new ArrayList<>());
     rounds.add(time);
     listener.added(row, peer, rounds.size(), time);
   }
@@ -108,6 +108,6 @@ final class Ratios {
   }
 
   private Map<String, List<CpuTime>> row(String row) {
-    return rows.computeIfAbsent(row, name -> new HashMap<>());
+    return rows.computeIfAbsent(row, _ -> new HashMap<>());
   }
 }

@@ -68,7 +68,7 @@ final class RequestLoop implements Runnable {
     if (key.attachment() instanceof Connection connection) {
       try {
         serve(connection, key);
-      } catch (IOException e) {
+      } catch (IOException _) {
         close(connection);
       }
     } else {

@@ -79,7 +79,7 @@ final class ShopFiles {
         "<Envelope><Body><Orders>%s</Orders><Total>80</Total></Body></Envelope>"
             .formatted(repeat(80, order)));
     IntFunction<String> event =
-        i ->
+        _ ->
             "data: {\"id\":\"c1\",\"choices\":[{\"delta\":{\"content\":\"%s\"}}]}\n\n"
                 .formatted(words(1));
     Files.writeString(www.resolve("events"), repeat(EVENTS, event));
@@ -134,7 +134,7 @@ final class ShopFiles {
 
   private String newWord() {
     return repeat(
-        random.nextInt(3, 10), i -> "" + LETTERS.charAt(random.nextInt(LETTERS.length())));
+        random.nextInt(3, 10), _ -> "" + LETTERS.charAt(random.nextInt(LETTERS.length())));
   }
 
   private static String repeat(int count, IntFunction<String> part) {

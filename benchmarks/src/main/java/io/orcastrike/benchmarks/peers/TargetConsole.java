@@ -42,7 +42,7 @@ final class TargetConsole {
   private static void exitAfterDeadline() {
     try {
       Thread.sleep(MAX_TIME);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     System.exit(0);

@@ -34,7 +34,7 @@ public final class WebSocketTarget {
   /** Runs it on a free port, which it prints. */
   public static void main(String... arguments) throws InterruptedException {
     WebSocketTarget target = new WebSocketTarget();
-    TargetConsole.start(target.listen(), line -> target.figures());
+    TargetConsole.start(target.listen(), _ -> target.figures());
   }
 
   private int listen() throws InterruptedException {

@@ -59,7 +59,7 @@ class RequestLoopTest {
                       for (int i = 0; i < many; i++) {
                         socket.getOutputStream().write(REQUEST);
                       }
-                    } catch (IOException e) {
+                    } catch (IOException _) {
                       // the count tells
                     }
                   });

@@ -36,7 +36,7 @@ class TableTest {
 
   @Test
   void showsRatiosWithinRoundsAndWithholdsFailedWork() {
-    Ratios table = new Ratios(List.of(WRK, ORCA), (row, peer, round, time) -> {});
+    Ratios table = new Ratios(List.of(WRK, ORCA), (_, _, _, _) -> {});
     for (double slowness : List.of(1.0, 2.0, 3.0)) {
       table.add("warm", ORCA, new CpuTime(5, 0.1).times(slowness));
       table.add("warm", WRK, new CpuTime(10, 0).times(slowness));

@@ -30,7 +30,7 @@ public final class GrpcBuilder {
 
   private final Target target;
   private ChannelCredentials credentials = TlsChannelCredentials.create();
-  private Consumer<ManagedChannelBuilder<?>> customizer = builder -> {};
+  private Consumer<ManagedChannelBuilder<?>> customizer = _ -> {};
   private Metadata headers = new Metadata();
   private Duration deadline = Duration.ofSeconds(30);
   private boolean traced;

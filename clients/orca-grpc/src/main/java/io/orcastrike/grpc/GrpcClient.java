@@ -66,7 +66,7 @@ public final class GrpcClient implements AutoCloseable {
       for (Connection each : all) {
         each.awaitAttempt(end);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -133,7 +133,7 @@ public final class GrpcClient implements AutoCloseable {
       for (Connection each : open) {
         each.channel.awaitTermination(end - System.nanoTime(), NANOSECONDS);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
       open.forEach(Connection::close);

@@ -285,7 +285,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
   private void awaitEnd() {
     try {
       OpenCalls.awaitStatus(nanos -> await(() -> !state.isOpen(), Duration.ofNanos(nanos)));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -412,7 +412,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
           opened().resumed();
         }
         call.request(1);
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
     }

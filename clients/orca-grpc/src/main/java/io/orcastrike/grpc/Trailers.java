@@ -70,7 +70,7 @@ final class Trailers {
     try {
       Iterable<String> values = trailers.getAll(Metadata.Key.of(name, ASCII_STRING_MARSHALLER));
       return String.join(", ", requireNonNullElse(values, List.<String>of()));
-    } catch (IllegalArgumentException e) { // HTTP/2 allows more names than gRPC
+    } catch (IllegalArgumentException _) { // HTTP/2 allows more names than gRPC
       return "(invalid name)";
     }
   }
@@ -123,7 +123,7 @@ final class Trailers {
         }
       }
       return List.copyOf(fields);
-    } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
+    } catch (BufferUnderflowException | IndexOutOfBoundsException _) {
       return List.of();
     }
   }

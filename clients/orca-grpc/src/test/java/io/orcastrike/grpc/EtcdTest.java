@@ -69,7 +69,7 @@ class EtcdTest {
     watch.write("\n\3" + KEY);
     assertThat(watch.read()).isNotNull();
     GrpcStream<String, String> changes = channel.stream(WATCH);
-    changes.step("created").after(() -> changes.send("\n\3" + KEY)).await(any -> true);
+    changes.step("created").after(() -> changes.send("\n\3" + KEY)).await(_ -> true);
     for (int i = 0; i < PUTS; i++) {
       ClientCalls.blockingUnaryCall(channel, PUT, DEFAULT, KEY + "\22\5value");
       assertThat(watch.read()).contains("value");

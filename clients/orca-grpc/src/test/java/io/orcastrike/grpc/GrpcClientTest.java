@@ -99,7 +99,7 @@ class GrpcClientTest {
                 "forget",
                 each -> client.channel(each).newCall(EchoServer.UNARY, CallOptions.DEFAULT))
             .build();
-    DebugRun run = DebugRun.of(Orca.test(() -> parameters -> plan));
+    DebugRun run = DebugRun.of(Orca.test(() -> _ -> plan));
 
     assertThat(run.results().getFirst().failure().orElseThrow())
         .hasMessageStartingWith("built but never sent: step \"t.Echo/One\";");

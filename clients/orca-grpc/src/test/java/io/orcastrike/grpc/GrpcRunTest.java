@@ -143,7 +143,7 @@ class GrpcRunTest {
   void logsTheAddressOfEveryKindOfCall() throws Exception {
     measure(
         LoadProfile.iterations(1),
-        (channel, it) -> {
+        (channel, _) -> {
           ClientCalls.blockingUnaryCall(
               channel.step("one"), EchoServer.UNARY, CallOptions.DEFAULT, "a OK");
           readAll(channel.step("many"), "a OK");
@@ -162,7 +162,7 @@ class GrpcRunTest {
     Stats all =
         measure(
             LoadProfile.iterations(1),
-            (channel, it) -> {
+            (channel, _) -> {
               ClientCalls.blockingUnaryCall(
                   channel.step("one"), EchoServer.UNARY, CallOptions.DEFAULT, "four OK");
               readAll(channel.step("many"), "ab cde OK");
@@ -189,7 +189,7 @@ class GrpcRunTest {
     Stats all =
         measure(
             LoadProfile.iterations(1),
-            (channel, it) -> {
+            (channel, _) -> {
               channel.step("closed").stream(EchoServer.DOWN, "hold").close();
               channel.step("silent").stream(EchoServer.DOWN, "hold");
               GrpcChannel lenient = channel.step("expected").expect(Status.Code.NOT_FOUND);
@@ -216,7 +216,7 @@ class GrpcRunTest {
     Stats all =
         measure(
             LoadProfile.iterations(1),
-            (channel, it) -> {
+            (channel, _) -> {
               var upload = channel.step("upload").stream(EchoServer.UP);
               var chat = channel.step("chat").stream(EchoServer.BOTH);
               long opened = System.nanoTime();
@@ -264,7 +264,7 @@ class GrpcRunTest {
               @Override
               public void run(GrpcChannel channel, Iteration it) throws Exception {
                 if (isFirst.getAndSet(false)) {
-                  channel.step("stuck").stream(EchoServer.UP).step("reply").await(any -> true);
+                  channel.step("stuck").stream(EchoServer.UP).step("reply").await(_ -> true);
                 } else {
                   channel.step("cut off").stream(EchoServer.UP);
                   it.pause(Duration.ofMinutes(1));
@@ -278,7 +278,7 @@ class GrpcRunTest {
 
   private static void readAll(GrpcChannel channel, String words) {
     ClientCalls.blockingServerStreamingCall(channel, EchoServer.DOWN, CallOptions.DEFAULT, words)
-        .forEachRemaining(message -> {});
+        .forEachRemaining(_ -> {});
   }
 
   private interface Body {
@@ -342,14 +342,14 @@ class GrpcRunTest {
         };
     measure(
         LoadProfile.iterations(1),
-        (channel, it) -> {
+        (channel, _) -> {
           var withHeader = channel.header("authorization", "Bearer opensesame");
           ClientCalls.blockingServerStreamingCall(
                   ClientInterceptors.intercept(withHeader, interceptor),
                   EchoServer.DOWN,
                   CallOptions.DEFAULT.withCallCredentials(credentials),
                   "a OK")
-              .forEachRemaining(message -> {});
+              .forEachRemaining(_ -> {});
           throw new IllegalStateException("rejected opensesame abracadabra swordfish");
         });
 

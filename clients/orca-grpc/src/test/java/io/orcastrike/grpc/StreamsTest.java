@@ -190,7 +190,7 @@ class StreamsTest {
     chat.step("b").after(() -> chat.send("a b OK")).await("b"::equals);
     until(() -> !chat.isOpen());
 
-    assertThat(chat.step("a").await(any -> true)).isEqualTo("a");
+    assertThat(chat.step("a").await(_ -> true)).isEqualTo("a");
     assertThatThrownBy(() -> chat.send("c")).hasMessageContaining("server has ended the stream");
     it.close();
     assertThat(it.endedConnections()).containsExactly("OK");

@@ -35,7 +35,7 @@ record BuiltInCheck(
   public boolean passes(Response response) {
     try {
       return check.test(response);
-    } catch (InvalidJsonException | XmlException e) {
+    } catch (InvalidJsonException | XmlException _) {
       return false;
     }
   }

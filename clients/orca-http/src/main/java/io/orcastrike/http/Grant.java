@@ -55,9 +55,9 @@ public final class Grant {
               token.orElseThrow(() -> invalid("has no access_token", response)),
               Duration.ofMillis(Math.max(1_000, (long) (seconds * 1_000))),
               response.json("/refresh_token")));
-    } catch (InvalidJsonException e) {
+    } catch (InvalidJsonException _) {
       throw invalid("is not JSON", response);
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       throw invalid("has an expires_in that is not a number", response);
     }
   }

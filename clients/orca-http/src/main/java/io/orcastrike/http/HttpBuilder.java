@@ -604,8 +604,7 @@ public final class HttpBuilder {
    * @throws IllegalArgumentException if the settings are wrong, naming every mistake
    */
   public Http open() {
-    return new Http(
-        new Client(settings(provider -> {}, Optional.empty())), defaults(), checksLeaks);
+    return new Http(new Client(settings(_ -> {}, Optional.empty())), defaults(), checksLeaks);
   }
 
   private CallDefaults defaults() {

@@ -668,9 +668,9 @@ public final class HttpCall {
 
   private Predicate<Reply> loadsResources(boolean takesDefaults) {
     if (resources != null) {
-      return resources ? page -> true : page -> false;
+      return resources ? _ -> true : _ -> false;
     }
-    return takesDefaults && defaults.resources() ? Reply::isHtml : page -> false;
+    return takesDefaults && defaults.resources() ? Reply::isHtml : _ -> false;
   }
 
   private @Nullable StreamSearch streamSearch() {

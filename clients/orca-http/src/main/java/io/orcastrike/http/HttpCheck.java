@@ -174,7 +174,7 @@ public interface HttpCheck {
 
   /** Returns a custom check. It fails if it reads the body as JSON or XML, and that is invalid. */
   static HttpCheck that(String name, Predicate<Response> check) {
-    return that(name, new BuiltInCheck(name, "", check, response -> ""));
+    return that(name, new BuiltInCheck(name, "", check, _ -> ""));
   }
 
   /** Gives a check a name, as in {@code that("has a price", bodyContains("price"))}. */

@@ -57,7 +57,7 @@ public final class OutgoingRequest {
   public Map<String, List<String>> headers() {
     Map<String, List<String>> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     fields.forEach(
-        field -> all.computeIfAbsent(field.name(), name -> new ArrayList<>()).add(field.value()));
+        field -> all.computeIfAbsent(field.name(), _ -> new ArrayList<>()).add(field.value()));
     return all;
   }
 

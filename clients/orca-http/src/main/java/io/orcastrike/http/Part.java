@@ -36,7 +36,7 @@ public final class Part {
   private final List<String> texts;
 
   private Part(String name, @Nullable String fileName, @Nullable String type, CallBody content) {
-    this(name, fileName, type, files -> List.of(content), UTF_8, List.of());
+    this(name, fileName, type, _ -> List.of(content), UTF_8, List.of());
   }
 
   private Part(
@@ -60,7 +60,7 @@ public final class Part {
     List<String> texts = ValueText.each(value, name);
     List<CallBody> values =
         texts.stream().<CallBody>map(text -> new CallBody.Bytes(text.getBytes(UTF_8))).toList();
-    return new Part(name, null, null, files -> values, UTF_8, texts);
+    return new Part(name, null, null, _ -> values, UTF_8, texts);
   }
 
   static Part encodedField(String name, byte[] value) {

@@ -59,7 +59,7 @@ final class WarmUpClient implements HttpWarmUp.Client {
       new HttpWarmUp(target.secure(), settings.http2(), clients).runOn(drone);
     } catch (IOException e) {
       throw new UncheckedIOException(e.getMessage(), e);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

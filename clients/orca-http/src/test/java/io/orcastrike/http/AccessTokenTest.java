@@ -79,7 +79,7 @@ class AccessTokenTest {
   private String sent() {
     return target.asked().stream()
         .filter(asked -> !asked.path().equals("/token"))
-        .reduce((first, last) -> last)
+        .reduce((_, last) -> last)
         .orElseThrow()
         .header("Authorization");
   }
@@ -118,8 +118,7 @@ class AccessTokenTest {
             .threshold(errors)
             .build();
 
-    List<ThresholdResult> results =
-        Orca.test(() -> parameters -> plan).start().await().thresholds();
+    List<ThresholdResult> results = Orca.test(() -> _ -> plan).start().await().thresholds();
 
     assertThat(results.get(0).requests())
         .map(it -> it.step().orElseThrow())
@@ -130,7 +129,7 @@ class AccessTokenTest {
   }
 
   private static Login loginStep(String name) {
-    return (caller, refreshToken) -> Grant.of(caller.step(name).post("/token"));
+    return (caller, _) -> Grant.of(caller.step(name).post("/token"));
   }
 
   @Test
@@ -178,7 +177,7 @@ class AccessTokenTest {
     AccessToken token =
         http.token(
             "own",
-            (me, refreshToken) -> {
+            (_, _) -> {
               if (granted.incrementAndGet() == 2) {
                 renewing.release();
                 new Semaphore(0).acquire();
@@ -229,9 +228,7 @@ class AccessTokenTest {
       own.client().tokens().clock(nanos::get);
       AccessToken token =
           own.token(
-              "own",
-              (me, refreshToken) ->
-                  Grant.of(me.post("/token").match("t1"), Duration.ofSeconds(10)));
+              "own", (me, _) -> Grant.of(me.post("/token").match("t1"), Duration.ofSeconds(10)));
       token.value(it);
       nanos.addAndGet(Duration.ofSeconds(9).toNanos());
 
@@ -250,7 +247,7 @@ class AccessTokenTest {
     AccessToken token =
         http.token(
             "own",
-            (me, refreshToken) ->
+            (_, _) ->
                 Grant.of(
                     user.request().acceptStatus(400).post("/xml").json("/t", String.class),
                     Duration.ofHours(1)));
@@ -273,8 +270,7 @@ class AccessTokenTest {
     AccessToken token =
         http.token(
             "own",
-            (me, refreshToken) ->
-                Grant.of("t" + me.post("/sid").json("/t", Long.class), Duration.ofHours(1)));
+            (me, _) -> Grant.of("t" + me.post("/sid").json("/t", Long.class), Duration.ofHours(1)));
 
     assertThatThrownBy(() -> token.value(it))
         .hasMessageEndingWith(problem + " (http 200 from POST /sid); body: " + shown)
@@ -291,8 +287,7 @@ class AccessTokenTest {
     AccessToken token =
         http.token(
             "own",
-            (me, refreshToken) ->
-                Grant.of(me.request().require(HttpCheck.json("/sid", 1)).post("/sid")));
+            (me, _) -> Grant.of(me.request().require(HttpCheck.json("/sid", 1)).post("/sid")));
 
     assertThatThrownBy(() -> token.value(it))
         .hasMessageContaining("json /sid")
@@ -303,8 +298,7 @@ class AccessTokenTest {
   void omitsTheBodyOfASecondClientOnlyDuringALogin() throws Exception {
     try (Http second = Protocol.to(target.url()).sharedConnections(1).open()) {
       Callable<String> call = () -> second.user(it).post("/token").json("/t", String.class);
-      AccessToken token =
-          http.token("own", (me, refreshToken) -> Grant.of(call.call(), Duration.ofHours(1)));
+      AccessToken token = http.token("own", (_, _) -> Grant.of(call.call(), Duration.ofHours(1)));
 
       assertThatThrownBy(() -> token.value(it))
           .hasMessageEndingWith("body: (not shown for a login)");
@@ -318,7 +312,7 @@ class AccessTokenTest {
     try (FakeDrone drone = new FakeDrone()) {
       Http own = Protocol.to(target.url()).sharedConnections(1).open(drone);
       own.client().tokens().clock(() -> nanos.addAndGet(Duration.ofSeconds(2).toNanos()));
-      own.token("own", (me, refreshToken) -> Grant.of("t", Duration.ofHours(1))).value(it);
+      own.token("own", (_, _) -> Grant.of("t", Duration.ofHours(1))).value(it);
 
       assertThat(drone.warnings())
           .singleElement()
@@ -354,8 +348,7 @@ class AccessTokenTest {
   @Test
   void masksATokenThatTheTargetQuotes() {
     target.on("/quote", exchange -> Target.answer(exchange, 403, "abcdefgh has no access"));
-    AccessToken token =
-        http.token("own", (me, refreshToken) -> Grant.of("abcdefgh", Duration.ofHours(1)));
+    AccessToken token = http.token("own", (_, _) -> Grant.of("abcdefgh", Duration.ofHours(1)));
 
     assertThatThrownBy(() -> user.request().bearer(token).get("/quote"))
         .isInstanceOfSatisfying(
@@ -365,12 +358,11 @@ class AccessTokenTest {
 
   @Test
   void rejectsLoginThatUsesItsOwnToken() {
-    Login inner = (me, refreshToken) -> Grant.of(me.post("/token"));
+    Login inner = (me, _) -> Grant.of(me.post("/token"));
     AccessToken token =
         http.token(
             "own",
-            (me, refreshToken) ->
-                Grant.of(me.request().bearer(http.token("own", inner)).post("/token")));
+            (me, _) -> Grant.of(me.request().bearer(http.token("own", inner)).post("/token")));
 
     assertThatThrownBy(() -> token.value(it)).isInstanceOf(UsageException.class);
   }
@@ -401,7 +393,7 @@ class AccessTokenTest {
   @Test
   void keepsTokenOfOwnLoginForEachUserAndRenewsItWithItsRefreshToken() throws Exception {
     Login own =
-        (me, refreshToken) ->
+        (_, refreshToken) ->
             Grant.of(refreshToken.orElse("t") + granted.incrementAndGet(), Duration.ofSeconds(10))
                 .refreshToken("renewed");
     user.request().bearer(http.token(it, "own", own)).get("/a");
@@ -624,7 +616,7 @@ class AccessTokenTest {
   void excusesTokenThatAgedDuringASlowLogin() throws Exception {
     rejectFirstTokenAfter(Duration.ofSeconds(6));
     Login slow =
-        (me, refresh) -> {
+        (_, _) -> {
           nanos.addAndGet(Duration.ofSeconds(5).toNanos());
           return Grant.of("t" + granted.incrementAndGet(), Duration.ofSeconds(10));
         };
@@ -671,8 +663,7 @@ class AccessTokenTest {
   void excusesCallIfOneOfItsTokensMayHaveExpired() throws Exception {
     rejectFirstTokenAfter(Duration.ofSeconds(60));
     target.on("/key", exchange -> Target.answer(exchange, 200, "{\"access_token\": \"k\"}"));
-    AccessToken key =
-        http.token("key", (me, refresh) -> Grant.of(me.post("/key")).refreshToken("r"));
+    AccessToken key = http.token("key", (me, _) -> Grant.of(me.post("/key")).refreshToken("r"));
 
     assertRepeatedWithoutFailure(user.request().bearer(login.token()).header("X-Key", key));
   }
@@ -682,8 +673,7 @@ class AccessTokenTest {
     AccessToken shared =
         http.token(
             "shared",
-            (me, refresh) ->
-                Grant.of("shared-t" + granted.incrementAndGet(), Duration.ofSeconds(300)));
+            (_, _) -> Grant.of("shared-t" + granted.incrementAndGet(), Duration.ofSeconds(300)));
     HttpCall withOldToken = user.request().bearer(shared.value(it));
     nanos.addAndGet(Duration.ofSeconds(250).toNanos());
     try (FakeIteration other = new FakeIteration(1)) {
@@ -699,8 +689,7 @@ class AccessTokenTest {
     AccessToken shared =
         http.token(
             "shared",
-            (me, refresh) ->
-                Grant.of("shared-t" + granted.incrementAndGet(), Duration.ofSeconds(300)));
+            (_, _) -> Grant.of("shared-t" + granted.incrementAndGet(), Duration.ofSeconds(300)));
     HttpCall withOldToken = user.step("second").bearer(shared.value(it));
     rejectFirstTokenAfter(Duration.ZERO);
     try (FakeIteration other = new FakeIteration(1)) {
@@ -717,7 +706,7 @@ class AccessTokenTest {
     AccessToken token =
         http.token(
             "own",
-            (me, refresh) -> {
+            (_, _) -> {
               if (granted.incrementAndGet() == 2) {
                 throw new IOException("the new token never arrived");
               }
@@ -757,7 +746,7 @@ class AccessTokenTest {
                 "text/event-stream"));
 
     try (EventStream news = user.step("news").bearer(login.token()).events("GET", "/news")) {
-      assertThat(news.step("first").await(event -> true).data()).isEqualTo("a");
+      assertThat(news.step("first").await(_ -> true).data()).isEqualTo("a");
     }
     assertThat(it.failedSteps()).containsExactly("news");
   }

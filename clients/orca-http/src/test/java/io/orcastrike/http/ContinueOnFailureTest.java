@@ -118,7 +118,7 @@ class ContinueOnFailureTest {
   void throwsWithinAWriteSoThatItIsNotAcknowledged() throws Exception {
     Ledger orders = Ledger.named("orders");
 
-    assertThatThrownBy(() -> it.write(orders, id -> user.post("/busy")))
+    assertThatThrownBy(() -> it.write(orders, _ -> user.post("/busy")))
         .isInstanceOf(HttpStatusException.class);
     assertThat(it.acknowledged(orders)).isEmpty();
     assertThat(user.post("/busy").failed()).isTrue();
@@ -140,14 +140,14 @@ class ContinueOnFailureTest {
     assertThatThrownBy(
             () ->
                 read(
-                    body -> {
+                    _ -> {
                       throw mistake;
                     }))
         .isSameAs(mistake);
     assertThatThrownBy(
             () ->
                 read(
-                    body -> {
+                    _ -> {
                       throw shortage;
                     }))
         .isSameAs(shortage);
@@ -161,7 +161,7 @@ class ContinueOnFailureTest {
     assertThatThrownBy(
             () ->
                 read(
-                    body -> {
+                    _ -> {
                       Thread.currentThread().interrupt();
                       throw new InterruptedIOException();
                     }))

@@ -148,7 +148,7 @@ class EventStreamEndsTest {
   void failsWhenReconnectHangsBeyondTimeoutOfWait() throws Exception {
     try (Http impatient = impatient()) {
       EventStream stream = reconnecting(impatient, () -> {});
-      assertThatThrownBy(() -> stream.await("w", ofSeconds(2), event -> true))
+      assertThatThrownBy(() -> stream.await("w", ofSeconds(2), _ -> true))
           .hasMessageContaining("timed out after 2 s");
       assertThat(it.failedSteps()).containsExactly("w");
       assertThat(it.counters()).containsEntry("http retries", 1L);
@@ -185,7 +185,7 @@ class EventStreamEndsTest {
     HttpCheck onlyOnce =
         HttpCheck.that(
             "first call",
-            response -> {
+            _ -> {
               assertThat(target.asked()).hasSize(1);
               return true;
             });
@@ -198,7 +198,7 @@ class EventStreamEndsTest {
 
   @Test
   void saysWhereTheTimeoutBelongsIfTheHeadersAreLate() throws Exception {
-    target.on("/s", exchange -> awaitProceed());
+    target.on("/s", _ -> awaitProceed());
     try (Http impatient =
         Protocol.to(target.url()).connectionsPerUser(1).firstByteTimeout(ofMillis(50)).open()) {
       assertThatIOException()
@@ -214,7 +214,7 @@ class EventStreamEndsTest {
 
   @Test
   void endsHoldBeforeLateHeadersWithoutFailure() throws Exception {
-    target.on("/s", exchange -> awaitProceed());
+    target.on("/s", _ -> awaitProceed());
     try (EventStream stream = call(it).lateHeaders(ofMillis(1)).events("GET", "/s")) {
       it.endLoad();
       stream.hold();
@@ -225,7 +225,7 @@ class EventStreamEndsTest {
 
   @Test
   void endsWithLoadBeforeLateHeadersWithoutFailure() throws Exception {
-    target.on("/s", exchange -> awaitProceed());
+    target.on("/s", _ -> awaitProceed());
     EventStream stream = call(it).lateHeaders(ofMillis(1)).events("GET", "/s").endWithLoad();
     it.endLoad();
     assertThat(stream.hasNext()).isFalse();
@@ -315,7 +315,7 @@ class EventStreamEndsTest {
             Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {Iteration.class},
-                (proxy, method, values) ->
+                (_, method, values) ->
                     method.getName().equals("unwrap") ? client : method.invoke(it, values));
     call(counting).events("GET", "/s").reconnects(1).hold();
     assertThat(pauses).as("two connections, and the delay between them").hasValue(3);
@@ -421,7 +421,7 @@ class EventStreamEndsTest {
         Proxy.newProxyInstance(
             type.getClassLoader(),
             new Class<?>[] {type},
-            (proxy, method, values) -> {
+            (_, method, values) -> {
               try {
                 return method.invoke(receiver.apply(method.getName()), values);
               } catch (InvocationTargetException e) {

@@ -101,14 +101,14 @@ class EventStreamTest {
   @Test
   void allowsOtherCallsWhileOpen() throws Exception {
     try (EventStream stream = events("/live")) {
-      assertThatThrownBy(() -> stream.await("early", ofMillis(20), event -> true))
+      assertThatThrownBy(() -> stream.await("early", ofMillis(20), _ -> true))
           .isInstanceOf(TimeoutException.class)
           .hasMessageContaining("timed out after 20 ms");
       assertThat(user.get("/").text()).isEqualTo("hello");
       live.add("data: other\n\nevent: order\ndata: {\"id\": 7}\n\n");
       Event order = stream.await("told", ofSeconds(30), event -> event.type().equals("order"));
       assertThat(order.json("/id", Integer.class)).isEqualTo(7);
-      assertThat(stream.step("skipped").await(event -> true).data()).isEqualTo("other");
+      assertThat(stream.step("skipped").await(_ -> true).data()).isEqualTo("other");
     }
     assertThat(it.failedSteps()).containsExactly("early");
   }
@@ -116,7 +116,7 @@ class EventStreamTest {
   @Test
   void failsOnlyTheWaitIfAFeedStaysSilent() throws Exception {
     try (EventStream stream = events("/live")) {
-      assertThatThrownBy(() -> stream.await("told", ofMillis(20), event -> true))
+      assertThatThrownBy(() -> stream.await("told", ofMillis(20), _ -> true))
           .isInstanceOf(TimeoutException.class);
     }
     assertThat(it.failedSteps()).containsExactly("told");
@@ -129,7 +129,7 @@ class EventStreamTest {
     try (EventStream stream = events("/s")) {
       assertThat(stream.step("a").await(event -> event.json("/id").isPresent()).data())
           .isEqualTo("{\"id\":7}");
-      assertThatThrownBy(() -> stream.step("b").await(event -> plain.json("/id").isPresent()))
+      assertThatThrownBy(() -> stream.step("b").await(_ -> plain.json("/id").isPresent()))
           .hasMessageEndingWith("body: hello");
       assertThatThrownBy(() -> stream.next().json("/id")).hasMessageEndingWith("message: ping");
     }
@@ -201,7 +201,7 @@ class EventStreamTest {
     it.endLoad();
     switch (use) {
       case "hold" -> stream.hold();
-      case "await" -> stream.step("told").await(any -> true);
+      case "await" -> stream.step("told").await(_ -> true);
       default -> stream.close();
     }
 
@@ -256,7 +256,7 @@ class EventStreamTest {
       case "endWithLoad" -> stream.endWithLoad();
       case "allowEmpty" -> stream.allowEmpty();
       case "keep" -> http.keep(it, "feed", () -> stream);
-      default -> stream.step("told").await(any -> true);
+      default -> stream.step("told").await(_ -> true);
     }
 
     assertThat(stream.hasNext()).isTrue();
@@ -380,7 +380,7 @@ class EventStreamTest {
           Target.answer(exchange, 200, "data: 1\n\n", "Content-Type", TYPE);
         });
     try (EventStream stream = user.step("s").lateHeaders(ofMillis(1)).events("GET", "/s")) {
-      Event event = stream.step("told").after(() -> trigger.add("now")).await(any -> true);
+      Event event = stream.step("told").after(() -> trigger.add("now")).await(_ -> true);
       assertThat(event.data()).isEqualTo("1");
     }
     assertThat(it.failedSteps()).isEmpty();
@@ -583,7 +583,7 @@ class EventStreamTest {
         body.write((text == null ? ": ping\n\n" : text).getBytes(UTF_8));
         body.flush();
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -77,7 +77,7 @@ class FailedCallTest {
   void pollShowsLastResponse() {
     Duration brief = Duration.ofMillis(1);
 
-    assertThatThrownBy(() -> it.poll("job", brief, brief, () -> user.get("/"), response -> false))
+    assertThatThrownBy(() -> it.poll("job", brief, brief, () -> user.get("/"), _ -> false))
         .hasMessageEndingWith("last result: " + OK + "\nhello");
   }
 

@@ -47,7 +47,7 @@ final class ForwardProxy implements AutoCloseable {
       try {
         Socket client = server.accept();
         threads.execute(() -> serve(client));
-      } catch (IOException e) {
+      } catch (IOException _) {
         return; // closed
       }
     }
@@ -74,7 +74,7 @@ final class ForwardProxy implements AutoCloseable {
         threads.execute(() -> copy(client, origin));
         copy(origin, client);
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // hung up
     }
   }
@@ -95,7 +95,7 @@ final class ForwardProxy implements AutoCloseable {
     try {
       from.getInputStream().transferTo(to.getOutputStream());
       to.shutdownOutput();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // one of them hung up
     }
   }

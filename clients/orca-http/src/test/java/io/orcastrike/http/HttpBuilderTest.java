@@ -111,10 +111,10 @@ class HttpBuilderTest {
       var go = new java.util.concurrent.CountDownLatch(1);
       target.on(
           "/never",
-          exchange -> {
+          _ -> {
             try {
               go.await();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
               Thread.currentThread().interrupt();
             }
           });

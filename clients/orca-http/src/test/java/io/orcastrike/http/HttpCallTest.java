@@ -330,7 +330,7 @@ class HttpCallTest {
   @Test
   void endsACallAfterItsOwnTimeout() throws Exception {
     CompletableFuture<Void> released = new CompletableFuture<>();
-    target.on("/held", exchange -> released.join());
+    target.on("/held", _ -> released.join());
     Duration brief = Duration.ofMillis(50);
 
     try {

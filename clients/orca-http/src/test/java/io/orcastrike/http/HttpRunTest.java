@@ -267,7 +267,7 @@ class HttpRunTest {
         HttpUser ann = http.user(it).actAs("ann");
         try {
           ann.get("/notes?text={mark}", it.number() == 0 ? bobs : ann.mark());
-        } catch (RequirementException e) {
+        } catch (RequirementException _) {
           it.count("caught", 1);
         }
         it.pause(Duration.ofMillis(100));
@@ -382,7 +382,7 @@ class HttpRunTest {
   void countsTheLoginsBeforeAndAfterA401AsRequestsOfTheirOwn() throws Exception {
     serve("/token", 200, "{\"access_token\": \"abcdefgh\"}");
     serve("/never", 401, "");
-    Login login = (user, refreshToken) -> Grant.of(user.post("/token"));
+    Login login = (user, _) -> Grant.of(user.post("/token"));
 
     RunReport report =
         run(
@@ -429,7 +429,7 @@ class HttpRunTest {
   void rejectsTraceUrlThatIsNoSafeLink() {
     for (String url : List.of("javascript:{traceId}", "http://a:b@c/{traceId}", "http://c/")) {
       assertThatIllegalArgumentException()
-          .isThrownBy(() -> Orca.test(() -> parameters -> null).traceUrl(url));
+          .isThrownBy(() -> Orca.test(() -> _ -> null).traceUrl(url));
     }
   }
 
@@ -437,7 +437,7 @@ class HttpRunTest {
   @Tag("slow")
   void countsSilenceAsATimeoutButNotARefusal() throws Exception {
     CountDownLatch ended = new CountDownLatch(1);
-    target.on("/silent", exchange -> await(ended));
+    target.on("/silent", _ -> await(ended));
     RunReport report;
     try {
       report =
@@ -636,7 +636,7 @@ class HttpRunTest {
   private static void await(CountDownLatch latch) {
     try {
       latch.await();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

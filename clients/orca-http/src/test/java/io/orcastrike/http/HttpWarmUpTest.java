@@ -85,7 +85,7 @@ class HttpWarmUpTest {
   void echoServerClosesQuietlyWhileAccepting() throws Exception {
     List<Throwable> uncaught = new CopyOnWriteArrayList<>();
     Thread.UncaughtExceptionHandler previous = Thread.getDefaultUncaughtExceptionHandler();
-    Thread.setDefaultUncaughtExceptionHandler((thread, e) -> uncaught.add(e));
+    Thread.setDefaultUncaughtExceptionHandler((_, e) -> uncaught.add(e));
     try {
       for (int i = 0; i < 1_000; i++) {
         try (EchoServer echo = new EchoServer(false)) {
@@ -146,7 +146,7 @@ class HttpWarmUpTest {
           @Override
           public void warmUp(WarmUp warmUp) {
             warmUps.incrementAndGet();
-            assertThatNoException().isThrownBy(() -> warmUp.run((body, time) -> iterate(body)));
+            assertThatNoException().isThrownBy(() -> warmUp.run((body, _) -> iterate(body)));
           }
 
           @Override
@@ -166,7 +166,7 @@ class HttpWarmUpTest {
         Proxy.newProxyInstance(
             DroneContext.class.getClassLoader(),
             new Class<?>[] {DroneContext.class},
-            (proxy, method, arguments) ->
+            (_, method, arguments) ->
                 method.getName().equals("unwrap") ? context : method.invoke(fake, arguments));
   }
 

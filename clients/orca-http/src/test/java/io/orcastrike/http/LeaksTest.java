@@ -143,7 +143,7 @@ class LeaksTest {
   void searchesOnlyTheHeadersIfTheBodyIsNotKept() throws Exception {
     serve(200, bobs);
     ann.request().discardBody().get("/me");
-    ann.request().streaming(unread -> {}).get("/me");
+    ann.request().streaming(_ -> {}).get("/me");
     assertThat(it.failedChecks()).isEmpty();
     serve(200, "data: 1\n\n", "Content-Type", "text/event-stream", "X-Name", bobs);
     assertThatThrownBy(() -> ann.request().events("GET", "/me")).isInstanceOf(LeakException.class);

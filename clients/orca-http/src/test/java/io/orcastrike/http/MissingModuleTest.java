@@ -23,7 +23,7 @@ class MissingModuleTest {
         new LoadTest() {
           @Override
           public Plan plan(Parameters parameters) {
-            return Plan.named("h2").load("once", iterations(1)).scenario("none", it -> {}).build();
+            return Plan.named("h2").load("once", iterations(1)).scenario("none", _ -> {}).build();
           }
 
           @Override

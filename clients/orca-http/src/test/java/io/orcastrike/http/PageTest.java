@@ -35,7 +35,7 @@ class PageTest {
       """;
 
   private static final Secret SECRET =
-      Parameters.of(Map.of(), name -> Optional.of("x y")).secret("password");
+      Parameters.of(Map.of(), _ -> Optional.of("x y")).secret("password");
 
   private final Target target;
   private final Http http;
@@ -290,7 +290,7 @@ class PageTest {
 
   @Test
   void sendsSecretCredentialsUnmasked() throws Exception {
-    Secret secret = Parameters.of(Map.of(), name -> Optional.of("secret")).secret("key");
+    Secret secret = Parameters.of(Map.of(), _ -> Optional.of("secret")).secret("key");
 
     user.request().basicAuth("ann", secret).get("/x");
     assertThat(target.last().header("Authorization")).isEqualTo("Basic YW5uOnNlY3JldA==");
@@ -300,7 +300,7 @@ class PageTest {
 
   @Test
   void sendsTheClientsCredentialsUnlessTheCallHasItsOwn() throws Exception {
-    Secret secret = Parameters.of(Map.of(), name -> Optional.of("secret")).secret("key");
+    Secret secret = Parameters.of(Map.of(), _ -> Optional.of("secret")).secret("key");
     try (Http api =
         Protocol.to(target.url()).sharedConnections(1).basicAuth("ann", secret).open()) {
       api.unmeasured().get("/x");

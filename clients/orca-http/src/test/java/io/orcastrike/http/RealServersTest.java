@@ -53,7 +53,7 @@ class RealServersTest {
 
   static Stream<Named<Start>> servers() {
     return Stream.of(
-        named("Jetty", folder -> jetty()),
+        named("Jetty", _ -> jetty()),
         named("Tomcat", RealServersTest::tomcat),
         named("Node.js", RealServersTest::node),
         named("HAProxy before Jetty", RealServersTest::haproxy),

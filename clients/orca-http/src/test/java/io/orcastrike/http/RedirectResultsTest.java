@@ -97,7 +97,7 @@ class RedirectResultsTest {
       RunReport report =
           Orca.test(() -> new Visit(target.url()))
               .drones(2)
-              .secrets(name -> Optional.of("hush/hush42"))
+              .secrets(_ -> Optional.of("hush/hush42"))
               .maxLag(Duration.ofHours(1))
               .clock(new FreezeProofClock())
               .jvmWarmUp(JvmWarmUp.NONE)

@@ -161,7 +161,7 @@ class RedirectsTest {
   private static void soon() {
     try {
       new CountDownLatch(1).await(SOON.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -128,8 +128,7 @@ class RequestHookTest {
             request.header(
                 "X-Copy", request.headers().get("authorization").getFirst().replace("Bearer ", ""));
     try (Http own = Protocol.to(target.url()).sharedConnections(1).beforeRequest(copy).open()) {
-      AccessToken token =
-          own.token("own", (me, refreshToken) -> Grant.of("abcdefgh", Duration.ofHours(1)));
+      AccessToken token = own.token("own", (_, _) -> Grant.of("abcdefgh", Duration.ofHours(1)));
 
       assertThatThrownBy(() -> own.user(it).request().bearer(token).post("/drop"))
           .isInstanceOf(IOException.class);

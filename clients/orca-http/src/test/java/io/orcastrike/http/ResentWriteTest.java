@@ -82,9 +82,9 @@ class ResentWriteTest {
         Plan.named("shop")
             .load("buyers", iterations(2).users(1))
             .scenario("buy", body)
-            .verify(ORDERS, Duration.ZERO, (run, found) -> stored.forEach(found))
+            .verify(ORDERS, Duration.ZERO, (_, found) -> stored.forEach(found))
             .build();
-    return Orca.test(() -> parameters -> plan)
+    return Orca.test(() -> _ -> plan)
         .jvmWarmUp(JvmWarmUp.NONE)
         .maxLag(Duration.ofHours(1))
         .clock(new FreezeProofClock())

@@ -66,7 +66,7 @@ public record RunningServer(String url, AutoCloseable end) implements AutoClosea
   private static boolean isListening(int port) {
     try (Socket socket = new Socket("127.0.0.1", port)) {
       return socket.isConnected();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

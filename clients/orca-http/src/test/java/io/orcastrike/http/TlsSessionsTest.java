@@ -124,7 +124,7 @@ class TlsSessionsTest {
         socket
             .getOutputStream()
             .write(("HTTP/1.0 200 OK\r\n\r\n" + handshake).getBytes(ISO_8859_1));
-      } catch (IOException e) {
+      } catch (IOException _) {
         // closed
       }
     }

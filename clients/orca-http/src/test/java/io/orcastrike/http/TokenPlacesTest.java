@@ -47,8 +47,7 @@ class TokenPlacesTest {
     token =
         http.token(
             "own",
-            (me, refresh) ->
-                Grant.of(SECRET + "/+=" + granted.incrementAndGet(), Duration.ofHours(1)));
+            (_, _) -> Grant.of(SECRET + "/+=" + granted.incrementAndGet(), Duration.ofHours(1)));
   }
 
   /** Repeats all values without their names: as they are, in JSON and percent-encoded. */
@@ -129,7 +128,7 @@ class TokenPlacesTest {
     AccessToken growing =
         http.token(
             "growing",
-            (me, refresh) ->
+            (_, _) ->
                 Grant.of("token-" + "1".repeat(granted.incrementAndGet()), Duration.ofHours(1)));
 
     user.request().query("pass", growing).get("/api");

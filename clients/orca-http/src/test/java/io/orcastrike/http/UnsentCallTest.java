@@ -28,7 +28,7 @@ class UnsentCallTest {
   private DebugRun once(Scenario body) throws Exception {
     Plan plan =
         Plan.named("shop").load("one", LoadProfile.iterations(1)).scenario("buy", body).build();
-    return DebugRun.of(Orca.test(() -> parameters -> plan));
+    return DebugRun.of(Orca.test(() -> _ -> plan));
   }
 
   @Test

@@ -103,7 +103,7 @@ final class ClosingServer implements AutoCloseable {
           line.answer();
           socket.setSoTimeout(setup.idleMillis);
         }
-      } catch (SocketTimeoutException e) {
+      } catch (SocketTimeoutException _) {
         Thread.sleep(setup.delayMillis);
         line.announceClose();
       }

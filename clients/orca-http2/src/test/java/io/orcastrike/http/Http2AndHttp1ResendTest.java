@@ -197,7 +197,7 @@ class Http2AndHttp1ResendTest {
     try {
       send(http, method, body);
       return true;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

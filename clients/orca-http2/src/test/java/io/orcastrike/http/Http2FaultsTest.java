@@ -125,7 +125,7 @@ class Http2FaultsTest {
         fault(
             "always going away",
             ".* closed the connection \\(GOAWAY, NO_ERROR\\); the request was not processed, .*",
-            (peer, stream) -> peer.goAway(0)));
+            (peer, _) -> peer.goAway(0)));
   }
 
   @ParameterizedTest
@@ -182,7 +182,7 @@ class Http2FaultsTest {
   @Test
   void holdsBackAnUploadWhoseWindowNeverOpens() throws Exception {
     AtomicLong written = new AtomicLong();
-    try (FrameServer server = serving((peer, stream) -> {});
+    try (FrameServer server = serving((_, _) -> {});
         Http http = server.client().sharedConnections(1).bodyTimeout(ofMillis(200)).open()) {
       assertThatThrownBy(() -> http.user(it).request().body(endless(written), "a/b").post("/"))
           .hasMessageMatching("sending to .* stalled for more than 200 ms");

@@ -91,9 +91,9 @@ class Http2LedgerTest {
               .load("buyers", iterations(2).users(1))
               .scenario(
                   "buy", it -> it.write(ORDERS, id -> http.user(it).request().json(id).put("/")))
-              .verify(ORDERS, Duration.ZERO, (run, found) -> stored.forEach(found))
+              .verify(ORDERS, Duration.ZERO, (_, found) -> stored.forEach(found))
               .build();
-      return Orca.test(() -> parameters -> plan)
+      return Orca.test(() -> _ -> plan)
           .jvmWarmUp(JvmWarmUp.NONE)
           .maxLag(Duration.ofHours(1))
           .clock(new FreezeProofClock())

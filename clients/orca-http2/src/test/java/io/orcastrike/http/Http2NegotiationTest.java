@@ -91,7 +91,7 @@ class Http2NegotiationTest {
   private static Void handshake(SSLServerSocket server) throws IOException {
     try (SSLSocket socket = (SSLSocket) server.accept()) {
       socket.setTcpNoDelay(true);
-      socket.setHandshakeApplicationProtocolSelector((any, offered) -> "h2");
+      socket.setHandshakeApplicationProtocolSelector((_, _) -> "h2");
       socket.startHandshake();
       return null;
     }

@@ -56,7 +56,7 @@ public class Http2RunsTest {
     HttpCheck slow =
         HttpCheck.that(
             "slow",
-            response -> {
+            _ -> {
               long begin = System.nanoTime();
               while (checkNanos[0] < 20_000_000) {
                 checkNanos[0] = System.nanoTime() - begin;
@@ -78,7 +78,7 @@ public class Http2RunsTest {
     List<Executor> loops = new ArrayList<>();
     FakeDrone fake = new FakeDrone();
     DroneContext drone = spy(DroneContext.class, fake, "watchEventLoop", loops);
-    try (Http http = Http.to("http://127.0.0.1:1").http2().sharedConnections(1).open(drone)) {
+    try (Http _ = Http.to("http://127.0.0.1:1").http2().sharedConnections(1).open(drone)) {
       Thread loop = CompletableFuture.supplyAsync(Thread::currentThread, loops.getFirst()).get();
       assertThat(threads()).contains(loop);
     }
@@ -144,7 +144,7 @@ public class Http2RunsTest {
         Proxy.newProxyInstance(
             type.getClassLoader(),
             new Class<?>[] {type},
-            (proxy, method, given) -> {
+            (_, method, given) -> {
               if (method.getName().equals(name)) {
                 arguments.add((A) given[0]);
               }

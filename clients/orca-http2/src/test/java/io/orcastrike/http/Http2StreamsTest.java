@@ -127,7 +127,7 @@ class Http2StreamsTest {
             server
                 .client()
                 .sharedConnections(1)
-                .beforeRequest(request -> calls.incrementAndGet())
+                .beforeRequest(_ -> calls.incrementAndGet())
                 .open()) {
       http.user(it).post("/");
 

@@ -315,13 +315,13 @@ class ConnectionsTest extends BothProviders {
   /** Like real servers, finishes a renegotiation before it answers. Only a read drives it. */
   private void changeKeys(SSLSocket tls) throws IOException {
     AtomicBoolean done = new AtomicBoolean();
-    tls.addHandshakeCompletedListener(event -> done.set(true));
+    tls.addHandshakeCompletedListener(_ -> done.set(true));
     tls.startHandshake();
     tls.setSoTimeout(10);
     while (protocol.equals("TLSv1.2") && !done.get()) {
       try {
         tls.getInputStream().read();
-      } catch (SocketTimeoutException e) {
+      } catch (SocketTimeoutException _) {
         // look again
       }
     }

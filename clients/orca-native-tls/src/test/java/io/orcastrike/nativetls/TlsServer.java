@@ -111,7 +111,7 @@ final class TlsServer implements AutoCloseable {
         accepted.add(tcp);
         threads.execute(() -> serve(tcp, context, protocol, script));
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // closed
     }
   }
@@ -121,7 +121,7 @@ final class TlsServer implements AutoCloseable {
       tcp.setTcpNoDelay(true);
       tls.setEnabledProtocols(new String[] {protocol});
       script.run(new Line(tcp, tls));
-    } catch (Exception e) {
+    } catch (Exception _) {
       // the client has gone or was refused, which the test sees on its side
     }
   }
@@ -131,7 +131,7 @@ final class TlsServer implements AutoCloseable {
     server.close();
     try {
       accepting.join();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     for (Socket socket : accepted) {

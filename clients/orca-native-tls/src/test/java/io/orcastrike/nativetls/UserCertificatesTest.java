@@ -65,7 +65,6 @@ class UserCertificatesTest extends BothProviders {
   @Tag("machine")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  @SuppressWarnings("try") // the server only has to run
   void usersResumeOnlyTheirOwnSessionsAtNginx(boolean http2, @TempDir Path folder)
       throws Exception {
     int port = FreePort.find();
@@ -81,7 +80,7 @@ class UserCertificatesTest extends BothProviders {
         location / { return 200 "$ssl_client_s_dn $ssl_session_reused"; }
         """
             .formatted(port, file("").toAbsolutePath());
-    try (RunningServer nginx = RunningServer.nginx(folder, "", settings)) {
+    try (RunningServer _ = RunningServer.nginx(folder, "", settings)) {
       HttpBuilder client = client("localhost", port).trust(file("root.pem")).tlsVersion(protocol);
 
       assertThat(callInTurn(http2 ? client.http2() : client, "client", "client-rsa", "client"))
@@ -98,7 +97,7 @@ class UserCertificatesTest extends BothProviders {
   @Test
   void unmeasuredCallsPresentOnlyTheClientsCertificate() throws Exception {
     try (TlsServer server = server(UserCertificatesTest::tellClient)) {
-      HttpBuilder client = client(server).clientCertificates(store, "secret", it -> "client");
+      HttpBuilder client = client(server).clientCertificates(store, "secret", _ -> "client");
       try (Http without = client.open();
           Http with = client.clientCertificate(store, "secret", "client-rsa").open()) {
         assertThat(without.unmeasured().get("/").text()).isEqualTo("nobody");
@@ -111,7 +110,7 @@ class UserCertificatesTest extends BothProviders {
 
   @Test
   void unknownAliasIsMistakeBeforeAnyRequest() {
-    try (Http http = client("shop", 1).clientCertificates(store, "secret", it -> "ann").open();
+    try (Http http = client("shop", 1).clientCertificates(store, "secret", _ -> "ann").open();
         FakeIteration it = new FakeIteration()) {
       assertThatThrownBy(() -> http.user(it))
           .isInstanceOf(UsageException.class)
@@ -132,7 +131,7 @@ class UserCertificatesTest extends BothProviders {
     for (HttpBuilder client :
         List.of(
             client("shop", 1).sharedTlsSessions(), Http.to("https://shop").sharedConnections(1))) {
-      assertThatThrownBy(client.clientCertificates(store, "secret", it -> "client")::open)
+      assertThatThrownBy(client.clientCertificates(store, "secret", _ -> "client")::open)
           .hasMessageContaining("needs connectionsPerUser(...) without sharedTlsSessions()");
     }
   }
@@ -142,10 +141,7 @@ class UserCertificatesTest extends BothProviders {
     Iterator<String> next = List.of(aliases).iterator();
     List<String> seen = new ArrayList<>();
     try (Http http =
-            client
-                .withoutKeepAlive()
-                .clientCertificates(store, "secret", it -> next.next())
-                .open();
+            client.withoutKeepAlive().clientCertificates(store, "secret", _ -> next.next()).open();
         FakeIteration ann = new FakeIteration();
         FakeIteration ben = new FakeIteration();
         FakeIteration cleo = new FakeIteration()) {
@@ -161,7 +157,7 @@ class UserCertificatesTest extends BothProviders {
     line.head();
     try {
       line.answer(line.tls().getSession().getPeerPrincipal().getName());
-    } catch (SSLPeerUnverifiedException e) {
+    } catch (SSLPeerUnverifiedException _) {
       line.answer("nobody");
     }
   }

@@ -105,7 +105,7 @@ class BrokersTest {
             (it, stomp) -> {
               StompFrame first = say(it, stomp);
               StompFrame again =
-                  stomp.step("again").after(() -> stomp.nack(first)).await(any -> true);
+                  stomp.step("again").after(() -> stomp.nack(first)).await(_ -> true);
               assertThat(again.text()).isEqualTo(first.text());
               assertThat(again.header("redelivered")).hasValue("true");
               stomp.ack(again);

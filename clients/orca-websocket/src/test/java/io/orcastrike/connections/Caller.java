@@ -72,7 +72,7 @@ final class Caller {
               grpc.channel(it).step("news").expect(Ending.ACCEPTED.status.getCode()).stream(
                   Servers.TALK);
         };
-    conversation.step("welcome").await(any -> true);
+    conversation.step("welcome").await(_ -> true);
     return conversation;
   }
 

@@ -186,7 +186,7 @@ class EndingsTest {
     List<String> all = new ArrayList<>(script.thrown);
     report.errors().stream()
         .filter(group -> group.key().type().endsWith("StuckException"))
-        .forEach(group -> all.add("stuck"));
+        .forEach(_ -> all.add("stuck"));
     all.addAll(Collections.nCopies((int) totals.failed() - all.size(), "end fails"));
     all.addAll(Collections.nCopies((int) totals.interrupted(), "interrupted"));
     return all.isEmpty() ? "succeeds" : String.join(", ", all);

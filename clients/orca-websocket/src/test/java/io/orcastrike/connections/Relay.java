@@ -40,7 +40,7 @@ final class Relay implements AutoCloseable {
     for (Socket client : clients) {
       try (client) {
         client.setSoLinger(reset, 0);
-      } catch (SocketException e) {
+      } catch (SocketException _) {
         // It has ended already.
       }
     }
@@ -55,7 +55,7 @@ final class Relay implements AutoCloseable {
         Thread.startVirtualThread(() -> copy(client, server, () -> frozen || muted));
         Thread.startVirtualThread(() -> copy(server, client, () -> frozen));
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The relay is closed.
     }
   }
@@ -69,7 +69,7 @@ final class Relay implements AutoCloseable {
           to.getOutputStream().write(buffer, 0, count);
         }
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // Closing the socket also ends the other direction.
     }
   }

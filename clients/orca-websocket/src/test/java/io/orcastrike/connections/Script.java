@@ -140,8 +140,8 @@ final class Script implements LoadTest {
         conversation = caller.open(it);
       }
       case "keep" -> conversation = caller.keep(it);
-      case "wait" -> conversation.step("wait").timeout(Caller.PATIENT).await(any -> true);
-      case "glance" -> conversation.step("wait").timeout(Duration.ofMillis(50)).await(any -> true);
+      case "wait" -> conversation.step("wait").timeout(Caller.PATIENT).await(_ -> true);
+      case "glance" -> conversation.step("wait").timeout(Duration.ofMillis(50)).await(_ -> true);
       case "hold" -> conversation.hold();
       case "close" -> conversation.close();
       case "send" -> {

@@ -60,8 +60,8 @@ public final class Servers {
         WebSocketUpgradeHandler.from(
             jetty,
             container -> {
-              container.addMapping("/socket", (request, response, done) -> new SocketPeer());
-              container.addMapping("/stomp", (request, response, done) -> new StompPeer());
+              container.addMapping("/socket", (_, _, _) -> new SocketPeer());
+              container.addMapping("/stomp", (_, _, _) -> new StompPeer());
             });
     upgrades.setHandler(new Events());
     jetty.setHandler(upgrades);

@@ -35,7 +35,7 @@ final class FeedColumn extends JettyColumn {
       feed.step(request)
           .timeout(timeout)
           .after(() -> user.step("ask").header(TOKEN, token(it)).post("/" + request))
-          .await(any -> true);
+          .await(_ -> true);
       feed.endAfter(Service.SLOW);
       while (feed.hasNext()) {
         feed.next();

@@ -100,7 +100,7 @@ final class GrpcColumn implements Column {
           ClientCalls.blockingUnaryCall(channel, method, CallOptions.DEFAULT, request);
       case STREAMING_STUB ->
           ClientCalls.blockingServerStreamingCall(channel, method, CallOptions.DEFAULT, request)
-              .forEachRemaining(reply -> {});
+              .forEachRemaining(_ -> {});
       case CLIENT_STREAM, TWO_WAY_STREAM -> {
         try (GrpcStream<String, String> stream = channel.stream(method)) {
           stream.send(request);
@@ -159,7 +159,7 @@ final class GrpcColumn implements Column {
         }
         case DIE -> server.shutdownNow();
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

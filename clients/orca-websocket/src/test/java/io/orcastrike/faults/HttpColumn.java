@@ -53,7 +53,7 @@ final class HttpColumn extends JettyColumn {
 
   @Override
   AccessToken token(Iteration it) {
-    return http.token(it, "login", (user, refresh) -> Grant.of(user.step("login").post("/login")));
+    return http.token(it, "login", (user, _) -> Grant.of(user.step("login").post("/login")));
   }
 
   @Override

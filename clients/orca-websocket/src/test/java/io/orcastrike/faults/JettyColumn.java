@@ -79,7 +79,7 @@ abstract class JettyColumn implements Column {
 
   /** The login also works if the service is down from the start, so that the protocol is tried. */
   AccessToken token(Iteration it) {
-    return http.token(it, "login", (user, refresh) -> Grant.of(http.unmeasured().post(login)));
+    return http.token(it, "login", (_, _) -> Grant.of(http.unmeasured().post(login)));
   }
 
   void die() {

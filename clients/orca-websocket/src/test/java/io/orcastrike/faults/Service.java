@@ -113,7 +113,7 @@ final class Service {
 
   /** Counts a use of a token, and tells whether it was valid. */
   private boolean use(String token, boolean isLast) {
-    Integer uses = usesOfTokens.computeIfPresent(token, (key, before) -> before + 1);
+    Integer uses = usesOfTokens.computeIfPresent(token, (_, before) -> before + 1);
     if (isLast) {
       usesOfTokens.remove(token);
     }

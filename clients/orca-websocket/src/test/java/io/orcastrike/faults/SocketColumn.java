@@ -35,13 +35,13 @@ public final class SocketColumn extends JettyColumn {
   public void call(Iteration it, String request) throws Exception {
     try (WebSocket socket =
         sockets.open(http.user(it).step("open").header(TOKEN, token(it)), "/" + request)) {
-      socket.step(request).timeout(timeout).request(request, any -> true);
+      socket.step(request).timeout(timeout).request(request, _ -> true);
     }
   }
 
   @Override
   void serve(String name, Request request, Response response, Callback done) {
-    upgrades.upgrade((upgrade, accepted, callback) -> new Peer(), request, response, done);
+    upgrades.upgrade((_, _, _) -> new Peer(), request, response, done);
   }
 
   @Override
@@ -71,7 +71,7 @@ public final class SocketColumn extends JettyColumn {
           }
           case DIE -> die();
         }
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
     }

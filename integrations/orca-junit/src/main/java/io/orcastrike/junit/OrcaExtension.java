@@ -179,7 +179,7 @@ public final class OrcaExtension
   private static OrcaRunner runner(ExtensionContext context) {
     return context
         .getStore(NAMESPACE)
-        .getOrComputeIfAbsent(OrcaRunner.class, key -> newRunner(context), OrcaRunner.class);
+        .getOrComputeIfAbsent(OrcaRunner.class, _ -> newRunner(context), OrcaRunner.class);
   }
 
   private static OrcaRunner newRunner(ExtensionContext context) {
@@ -196,8 +196,8 @@ public final class OrcaExtension
     }
     ReportFolders folders =
         shared.getOrComputeIfAbsent(
-            ReportFolders.class, key -> new ReportFolders(), ReportFolders.class);
-    Turns turns = shared.getOrComputeIfAbsent(Turns.class, key -> new Turns(), Turns.class);
+            ReportFolders.class, _ -> new ReportFolders(), ReportFolders.class);
+    Turns turns = shared.getOrComputeIfAbsent(Turns.class, _ -> new Turns(), Turns.class);
     return new OrcaRunner(settings, environment, folders, turns, context);
   }
 

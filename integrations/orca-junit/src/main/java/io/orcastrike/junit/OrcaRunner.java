@@ -116,7 +116,7 @@ public final class OrcaRunner {
     Run ended;
     String link;
     turns.take(this);
-    try (ResultFolder claimed = own.map(ResultFolder::claim).orElse(null)) {
+    try (ResultFolder _ = own.map(ResultFolder::claim).orElse(null)) {
       try {
         ended = LoadTestRunner.runToEnd(run.results(files));
       } finally {

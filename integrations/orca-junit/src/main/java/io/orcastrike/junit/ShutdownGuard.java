@@ -35,7 +35,7 @@ final class ShutdownGuard implements AutoCloseable {
     var _ = end.thenAccept(action -> action.accept("the JVM that runs the tests was shut down"));
     try {
       closed.await(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -45,7 +45,7 @@ final class ShutdownGuard implements AutoCloseable {
     closed.countDown();
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException _) {
       // The JVM is shutting down, and the hook is running.
     }
   }

@@ -115,7 +115,7 @@ final class Examples {
     public Plan plan(Parameters parameters) {
       return Plan.named("guarded")
           .load("load", iterations(parameters.integer("visits", 1)))
-          .scenario("visit", it -> {})
+          .scenario("visit", _ -> {})
           .build();
     }
 
@@ -131,7 +131,7 @@ final class Examples {
     public Plan plan(Parameters parameters) {
       return Plan.named("endless")
           .load("load", iterations(1).maxDuration(ofMinutes(1)))
-          .scenario("wait", it -> new CountDownLatch(1).await())
+          .scenario("wait", _ -> new CountDownLatch(1).await())
           .build();
     }
   }
@@ -197,7 +197,7 @@ final class Examples {
     @Test
     @ExtendWith(OrcaExtension.class)
     void hasASecretOfItsOwn(OrcaRunner orca) throws Exception {
-      Orca.Builder run = Orca.test(Guarded::new).secrets(name -> Optional.of("own"));
+      Orca.Builder run = Orca.test(Guarded::new).secrets(_ -> Optional.of("own"));
       assertThat(orca.run(run)).passed();
     }
   }

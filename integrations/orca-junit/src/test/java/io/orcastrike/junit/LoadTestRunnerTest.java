@@ -32,8 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class LoadTestRunnerTest {
   private final LoadTest test =
-      parameters ->
-          Plan.named("small").load("load", iterations(5)).scenario("scenario", it -> {}).build();
+      _ -> Plan.named("small").load("load", iterations(5)).scenario("scenario", _ -> {}).build();
 
   @Test
   void runsTestToCompletion() throws Exception {
@@ -76,7 +75,7 @@ class LoadTestRunnerTest {
             .load("once", iterations(1))
             .scenario("buy", it -> it.step("pay", () -> {}))
             .build();
-    LoadTest once = parameters -> plan;
+    LoadTest once = _ -> plan;
     Files.writeString(kept.resolve("shop--1.json"), "{");
     Orca.Builder run =
         Orca.test(() -> once)
@@ -109,7 +108,7 @@ class LoadTestRunnerTest {
             .load("load", iterations(1).maxDuration(Duration.ofMinutes(1)))
             .scenario(
                 "wait",
-                it -> {
+                _ -> {
                   running.countDown();
                   try {
                     new CountDownLatch(1).await();
@@ -122,9 +121,9 @@ class LoadTestRunnerTest {
         Thread.ofPlatform()
             .start(
                 () ->
-                    assertThatThrownBy(() -> LoadTestRunner.run(() -> parameters -> plan))
+                    assertThatThrownBy(() -> LoadTestRunner.run(() -> _ -> plan))
                         .isInstanceOf(InterruptedException.class)
-                        .satisfies(e -> over.set(interrupted.get())));
+                        .satisfies(_ -> over.set(interrupted.get())));
     running.await();
 
     thread.interrupt();

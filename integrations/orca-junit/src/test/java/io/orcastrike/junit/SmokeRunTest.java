@@ -216,8 +216,8 @@ class SmokeRunTest {
             .verify(
                 orders,
                 ofSeconds(1),
-                (run, found) -> stored.stream().skip(stores ? 0 : 1).forEach(found))
-            .finalCheck("sold out", run -> assertThat(stored).hasSize(1_000))
+                (_, found) -> stored.stream().skip(stores ? 0 : 1).forEach(found))
+            .finalCheck("sold out", _ -> assertThat(stored).hasSize(1_000))
             .build();
 
     RunOutcome outcome = outcome(smoke(plan));
@@ -233,10 +233,7 @@ class SmokeRunTest {
   }
 
   private static Orca.Builder smoke(Plan plan) {
-    return Orca.test(() -> parameters -> plan)
-        .clock(new FreezeProofClock())
-        .maxLag(ofHours(1))
-        .smoke(0);
+    return Orca.test(() -> _ -> plan).clock(new FreezeProofClock()).maxLag(ofHours(1)).smoke(0);
   }
 
   private static RunOutcome outcome(Orca.Builder builder) throws Exception {

@@ -39,7 +39,7 @@ class TestSwarmTest {
     return TestSwarm.of(
         drones,
         () ->
-            parameters ->
+            _ ->
                 Plan.named("steady")
                     .load("load", arrivalRate(perSecond(60)).hold(length))
                     .scenario(
@@ -123,7 +123,7 @@ class TestSwarmTest {
                   }
                 })
             .build();
-    try (TestSwarm swarm = TestSwarm.of(3, () -> parameters -> plan)) {
+    try (TestSwarm swarm = TestSwarm.of(3, () -> _ -> plan)) {
       Run run = swarm.test().onLoss(LossPolicy.carryOn(0.5)).sink(watch).start();
       watch.await(progress -> progress.iterationTotals().started() == 18);
       lose.accept(swarm.drone(3));
@@ -176,7 +176,7 @@ class TestSwarmTest {
       RunReport report = run.await();
 
       assertThat(report).hasVerdict(Verdict.NOT_COMPLETED).hasReason("drone-1 was lost");
-      assertThatThrownBy(() -> watch.await(now -> false))
+      assertThatThrownBy(() -> watch.await(_ -> false))
           .isInstanceOf(AssertionError.class)
           .hasMessageContaining("the run ended first");
       assertThatThrownBy(() -> swarm.drone(3)).hasMessage("drone number must be 1 to 2, was 3");

@@ -93,7 +93,7 @@ class TurnsTest {
 
     @Test
     void nested(OrcaRunner orca) throws Exception {
-      orca.run(Orca.test(() -> parameters -> once(it -> orca.run(Orca.test(Alone::new)))));
+      orca.run(Orca.test(() -> _ -> once(_ -> orca.run(Orca.test(Alone::new)))));
     }
   }
 }

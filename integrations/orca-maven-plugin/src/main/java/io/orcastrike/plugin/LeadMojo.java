@@ -65,7 +65,7 @@ public final class LeadMojo extends LoadMojo {
    * do not see it.
    */
   private void warnOfOtherVersions() throws MojoExecutionException {
-    Map<String, String> tested = versions(dependency -> true);
+    Map<String, String> tested = versions(_ -> true);
     versions(
             dependency ->
                 !dependency.isOptional() && dependency.getScope().matches("compile|runtime"))

@@ -87,7 +87,7 @@ final class OrcaProcess {
       stop(process);
       try {
         Runtime.getRuntime().removeShutdownHook(hook);
-      } catch (IllegalStateException e) {
+      } catch (IllegalStateException _) {
         // Maven is shutting down, and the hook is running.
       }
     }
@@ -104,7 +104,7 @@ final class OrcaProcess {
         process.toHandle().destroy(); // unlike Process.destroy, leaves the output open
         process.waitFor(STOP_SECONDS, TimeUnit.SECONDS);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
       process.toHandle().destroyForcibly();

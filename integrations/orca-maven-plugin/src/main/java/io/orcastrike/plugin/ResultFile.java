@@ -64,7 +64,7 @@ final class ResultFile {
       return XPathFactory.newDefaultInstance()
           .newXPath()
           .evaluate(path, parser.parse(file.toFile()));
-    } catch (IOException | SAXException e) {
+    } catch (IOException | SAXException _) {
       return "";
     } catch (ParserConfigurationException | XPathExpressionException e) {
       throw new IllegalStateException("cannot read " + file, e);

@@ -99,8 +99,7 @@ final class Meters {
 
   /** Returns a meter's value, registering the meter if it is new; null if there are too many. */
   private @Nullable Value value(Key key, @Nullable String unit, Meter.Type type) {
-    return values.computeIfAbsent(
-        key, first -> register(key.name, unit, key.tags.and(key.more), type));
+    return values.computeIfAbsent(key, _ -> register(key.name, unit, key.tags.and(key.more), type));
   }
 
   private @Nullable Value register(String name, @Nullable String unit, Tags its, Meter.Type type) {

@@ -193,7 +193,7 @@ final class MetricSet implements MetricWriter {
 
   private static <P> Map<Attributes, P> points(
       Map<Name, Map<Attributes, P>> metrics, String name, String unit) {
-    return metrics.computeIfAbsent(new Name(name, unit), key -> new LinkedHashMap<>());
+    return metrics.computeIfAbsent(new Name(name, unit), _ -> new LinkedHashMap<>());
   }
 
   /**

@@ -41,7 +41,7 @@ final class StatusRecorder {
     try {
       Class.forName("io.opentelemetry.sdk.common.export.HttpSenderProvider");
       return true;
-    } catch (ClassNotFoundException e) {
+    } catch (ClassNotFoundException _) {
       return false;
     }
   }

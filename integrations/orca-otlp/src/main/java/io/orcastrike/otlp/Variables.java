@@ -93,7 +93,7 @@ final class Variables {
         } else if (!entries[i].isBlank()) {
           throw invalidEntry(name, i);
         }
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException _) {
         throw invalidEntry(name, i);
       }
     }

@@ -55,13 +55,13 @@ class LibrariesTest {
 
   @Test
   void leadsARunWhoseResultsReachTheSinks(@TempDir Path folder) throws Exception {
-    Plan plan = Plan.named("small").load("few", iterations(3)).scenario("idle", it -> {}).build();
+    Plan plan = Plan.named("small").load("few", iterations(3)).scenario("idle", _ -> {}).build();
     SimpleMeterRegistry meters = new SimpleMeterRegistry();
     try (FaultyElasticsearch server = FaultyElasticsearch.start()) {
       ElasticsearchAddress address = ElasticsearchAddress.at(server.url());
       ElasticsearchSetup.of(address).install();
       try (Run run =
-          Orca.test(() -> parameters -> plan)
+          Orca.test(() -> _ -> plan)
               .jvmWarmUp(JvmWarmUp.NONE)
               .maxLag(Duration.ofMinutes(1))
               .results(ResultFiles.in(folder))

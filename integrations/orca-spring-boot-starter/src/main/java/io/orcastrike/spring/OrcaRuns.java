@@ -67,7 +67,7 @@ public final class OrcaRuns implements AutoCloseable {
    * Starts a test with one drone and its default parameters; see {@link #start(String, Consumer)}.
    */
   public Run start(String test) throws TestNotFoundException {
-    return start(test, options -> {});
+    return start(test, _ -> {});
   }
 
   /**
@@ -153,7 +153,7 @@ public final class OrcaRuns implements AutoCloseable {
       for (ResultSink unused : beans) {
         try {
           unused.close();
-        } catch (InterruptedException closing) {
+        } catch (InterruptedException _) {
           Thread.currentThread().interrupt();
         } catch (Exception closing) {
           e.addSuppressed(closing);
@@ -229,7 +229,7 @@ public final class OrcaRuns implements AutoCloseable {
         run.await(Duration.ofNanos(deadline - System.nanoTime()));
       } catch (IllegalStateException e) {
         LOG.warn("run {} ended without a result", run.id(), e);
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
         return;
       }

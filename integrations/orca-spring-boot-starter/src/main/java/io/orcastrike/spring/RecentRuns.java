@@ -48,7 +48,7 @@ final class RecentRuns {
   private static boolean hasEnded(Run run) {
     try {
       return run.report().isPresent();
-    } catch (IllegalStateException leaderFailed) {
+    } catch (IllegalStateException _) {
       return true; // which the run reports to its owner
     }
   }

@@ -81,10 +81,10 @@ class HowToTest {
               .allow("com.example")
               .snapshots(true)
               .build();
-      ApplicationListener<ApplicationStartedEvent> startRedis = event -> redis.restart();
+      ApplicationListener<ApplicationStartedEvent> startRedis = _ -> redis.restart();
       try (RedisTransport transport =
               RedisTransport.connectLazily(redis.address().as("", () -> PASSWORD));
-          SwarmDrone drone =
+          SwarmDrone _ =
               Orca.drone(
                       loader,
                       Swarm.on(new VerifyingTransport(transport, List.of(keys.getPublic())))

@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Bean;
 public class Portal {
   @Bean
   ApplicationRunner loadTest(OrcaRuns runs) {
-    return args -> {
+    return _ -> {
       Run run = runs.start("com.example:shop-load:1.0-SNAPSHOT", test -> test.drones(1));
       System.out.println(run.outcome().answer().firstLine());
     };

@@ -105,7 +105,7 @@ class OrcaAutoConfigurationTest {
   @Test
   void prefersTheApplicationsLoader() {
     TestLoader own =
-        test -> {
+        _ -> {
           throw new TestNotFoundException("not mine");
         };
     application
@@ -159,7 +159,7 @@ class OrcaAutoConfigurationTest {
           @Override
           public void ended(RunReport report) {}
         };
-    return List.of(own, new ProgressLog(line -> {}), IntervalSink.required(new BrokenSink()));
+    return List.of(own, new ProgressLog(_ -> {}), IntervalSink.required(new BrokenSink()));
   }
 
   @ParameterizedTest

@@ -88,7 +88,7 @@ class OrcaRunsTest {
     Orca.Builder test =
         Orca.test(TestFiles.of(List.of(folder), Optional.empty())::find, "counting");
     application.run(
-        context -> {
+        _ -> {
           test.describe();
           assertThat(test.describe().plan().orElseThrow().name()).isEqualTo("call 2");
         });
@@ -170,7 +170,7 @@ class OrcaRunsTest {
               OrcaRuns runs = context.getBean(OrcaRuns.class);
               assertThatThrownBy(() -> runs.start("com.acme:forbidden:1"))
                   .isInstanceOf(TestNotFoundException.class);
-              try (Run first = runs.start(endless())) {
+              try (Run _ = runs.start(endless())) {
                 assertThatThrownBy(() -> runs.start(once()))
                     .isInstanceOf(RejectedExecutionException.class)
                     .hasMessageContaining("orca.max-runs");
@@ -223,12 +223,12 @@ class OrcaRunsTest {
   @Test
   void abortsARunThatDoesNotStopInTime() {
     LoadTest stuck =
-        parameters ->
+        _ ->
             Plan.named("stuck")
                 .load("callers", LoadProfile.iterations(1))
                 .scenario(
                     "wait",
-                    iteration -> {
+                    _ -> {
                       loading.countDown();
                       new CountDownLatch(1).await();
                     })
@@ -257,7 +257,7 @@ class OrcaRunsTest {
             context -> {
               OrcaRuns runs = context.getBean(OrcaRuns.class);
               LoadTest test =
-                  parameters -> {
+                  _ -> {
                     runs.close();
                     return plan(1);
                   };
@@ -310,11 +310,11 @@ class OrcaRunsTest {
   }
 
   private Orca.Builder once() {
-    return builder(parameters -> plan(1));
+    return builder(_ -> plan(1));
   }
 
   private Orca.Builder endless() {
-    return builder(parameters -> plan(1_000_000_000));
+    return builder(_ -> plan(1_000_000_000));
   }
 
   private static Orca.Builder builder(LoadTest test) {

@@ -149,7 +149,7 @@ public final class FakeDrone implements DroneContext, AutoCloseable {
 
   @Override
   public void record(String distribution, double value) {
-    recorded.computeIfAbsent(distribution, name -> new ConcurrentLinkedQueue<>()).add(value);
+    recorded.computeIfAbsent(distribution, _ -> new ConcurrentLinkedQueue<>()).add(value);
   }
 
   /** Returns the values recorded of a distribution, in order. */
@@ -198,7 +198,7 @@ public final class FakeDrone implements DroneContext, AutoCloseable {
     @Override
     public void warmUp(WarmUp warmUp) throws InterruptedException {
       try {
-        warmUp.run((body, length) -> {});
+        warmUp.run((_, _) -> {});
       } catch (InterruptedException e) {
         throw e;
       } catch (Exception e) {
@@ -219,7 +219,7 @@ public final class FakeDrone implements DroneContext, AutoCloseable {
 
     @Override
     public void reportSetup(String name, String value) {
-      setup.computeIfAbsent(name, first -> new ConcurrentSkipListSet<>()).add(value);
+      setup.computeIfAbsent(name, _ -> new ConcurrentSkipListSet<>()).add(value);
     }
   }
 }

@@ -206,7 +206,7 @@ public final class SampleReportBuilder {
 
   private SampleReportBuilder record(SeriesKey key, long count, Duration time) {
     times
-        .computeIfAbsent(key, first -> new DistributionBuilder())
+        .computeIfAbsent(key, _ -> new DistributionBuilder())
         .record(time.toNanos() / 1_000, count);
     return this;
   }

@@ -54,7 +54,7 @@ public final class Causes {
   public static @Nullable Throwable next(Throwable thrown) {
     try {
       return thrown.getCause();
-    } catch (RuntimeException | Error e) {
+    } catch (RuntimeException | Error _) {
       return null;
     }
   }

@@ -43,7 +43,7 @@ public final class ControlCharacters {
 
   /** Replaces each of them with the same text. */
   public static String replace(String text, String replacement) {
-    return replace(text, any -> replacement);
+    return replace(text, _ -> replacement);
   }
 
   /** Replaces each of them with what a function returns for its code point. */

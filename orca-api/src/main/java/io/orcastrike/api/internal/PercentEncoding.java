@@ -62,7 +62,7 @@ public final class PercentEncoding {
   public static String decodeIfValid(String text) {
     try {
       return decode(text, UTF_8);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return text;
     }
   }

@@ -111,7 +111,7 @@ public final class Tokens {
       return authorization.startsWith("Bearer ") || !pair.contains(":")
           ? List.of(token)
           : List.of(token, pair.substring(pair.indexOf(':') + 1));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return List.of(token); // it is not Base64
     }
   }

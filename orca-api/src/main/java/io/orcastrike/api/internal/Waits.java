@@ -50,9 +50,9 @@ public final class Waits {
   private static <T> void awaitOrComplete(long nanos, CompletableFuture<T> future, T value) {
     try {
       future.get(nanos, TimeUnit.NANOSECONDS);
-    } catch (TimeoutException | ExecutionException | CancellationException e) {
+    } catch (TimeoutException | ExecutionException | CancellationException _) {
       future.complete(value); // no effect if it has failed
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -13,8 +13,7 @@ class WaitsTest {
   void goesOnAfterASliceHasRunOut() throws Exception {
     AtomicInteger slices = new AtomicInteger();
 
-    assertThat(Waits.inSlices(Duration.ofSeconds(1), nanos -> slices.incrementAndGet() == 2))
-        .isTrue();
+    assertThat(Waits.inSlices(Duration.ofSeconds(1), _ -> slices.incrementAndGet() == 2)).isTrue();
     assertThat(slices).hasValue(2);
   }
 

@@ -85,7 +85,7 @@ public final class AllowListLoader implements TestLoader {
         }
       }
       return false;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

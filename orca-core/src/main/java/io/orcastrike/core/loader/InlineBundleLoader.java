@@ -50,7 +50,7 @@ public final class InlineBundleLoader implements TestLoader {
 
   /** Creates the leader's loader for a bundle. It finds the same files as the drones. */
   public static InlineBundleLoader of(InlineBundle bundle, LibraryResolver resolver) {
-    return new InlineBundleLoader(address -> Optional.of(bundle.content()), resolver);
+    return new InlineBundleLoader(_ -> Optional.of(bundle.content()), resolver);
   }
 
   @Override

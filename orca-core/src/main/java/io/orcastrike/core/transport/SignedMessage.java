@@ -55,7 +55,7 @@ final class SignedMessage {
       checked.initVerify(key);
       checked.update(signed(channel, message));
       return checked.verify(signature);
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException _) {
       return false; // a malformed signature is invalid
     }
   }

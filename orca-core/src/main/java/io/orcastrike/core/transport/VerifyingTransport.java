@@ -38,7 +38,7 @@ public final class VerifyingTransport implements Transport {
         transport.subscribe(channels),
         List.of(channels),
         seal -> trusted.stream().anyMatch(seal::isOf),
-        channel -> false);
+        _ -> false);
   }
 
   @Override

@@ -50,7 +50,7 @@ public record RatesData(
     workloadUsers = Collections.unmodifiableMap(new TreeMap<>(workloadUsers));
     workloadArrivals = Collections.unmodifiableMap(new TreeMap<>(workloadArrivals));
     Map<String, Map<String, Double>> shares = new TreeMap<>(workloadScenarios);
-    shares.replaceAll((workload, its) -> Collections.unmodifiableMap(new TreeMap<>(its)));
+    shares.replaceAll((_, its) -> Collections.unmodifiableMap(new TreeMap<>(its)));
     workloadScenarios = Collections.unmodifiableMap(shares);
   }
 

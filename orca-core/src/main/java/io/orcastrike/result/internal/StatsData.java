@@ -325,7 +325,7 @@ public record StatsData(
   /** Returns {@link #step} of every name at once. */
   public static Map<String, Stats> steps(Stats within) {
     Map<String, Stats> steps = new HashMap<>();
-    outerSteps(within, name -> true).stream()
+    outerSteps(within, _ -> true).stream()
         .collect(Collectors.groupingBy(Stats::name))
         .forEach((name, found) -> steps.put(name, joinSteps(name, found)));
     return steps;
@@ -385,7 +385,7 @@ public record StatsData(
   @Override
   public Stats includingFailures() {
     Map<String, Stats> parts = new HashMap<>(byWorkload);
-    parts.replaceAll((workload, part) -> part.includingFailures());
+    parts.replaceAll((_, part) -> part.includingFailures());
     return toBuilder(this)
         .byWorkload(parts)
         .timesMicros(timesMicros.plus(failureTimesMicros))

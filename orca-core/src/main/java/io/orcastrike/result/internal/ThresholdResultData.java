@@ -81,8 +81,8 @@ public record ThresholdResultData(
         new SuccessTimes(
             switch (metric.statistic().orElseThrow()) {
               case Statistic.Percentile(double percent) -> OptionalDouble.of(percent);
-              case Statistic.Max max -> OptionalDouble.of(100);
-              case Statistic.Mean mean -> OptionalDouble.empty();
+              case Statistic.Max _ -> OptionalDouble.of(100);
+              case Statistic.Mean _ -> OptionalDouble.empty();
             }));
   }
 

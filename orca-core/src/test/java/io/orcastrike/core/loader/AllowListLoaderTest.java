@@ -29,7 +29,7 @@ class AllowListLoaderTest {
             List.of(allowed),
             test -> {
               loaded.add(test);
-              return new ClassPathLoader(() -> parameters -> null).find(test);
+              return new ClassPathLoader(() -> _ -> null).find(test);
             });
   }
 

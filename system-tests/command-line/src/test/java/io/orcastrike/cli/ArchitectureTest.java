@@ -248,7 +248,7 @@ class ArchitectureTest {
         type.getDirectDependenciesFromSelf()
             .forEach(
                 use ->
-                    uses.computeIfAbsent(topLevel(type), name -> new HashSet<>())
+                    uses.computeIfAbsent(topLevel(type), _ -> new HashSet<>())
                         .add(topLevel(use.getTargetClass())));
       }
     }

@@ -57,7 +57,7 @@ final class EchoServer implements AutoCloseable {
         Socket client = listening.accept();
         Thread.ofVirtual().start(() -> serve(client));
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // closed
     }
   }
@@ -100,7 +100,7 @@ final class EchoServer implements AutoCloseable {
             answer(out, 200, "text/html", "<img src='/gone/%s'>".formatted(request.body()));
         default -> answer(out, 401, "text/plain", request.head() + request.body());
       }
-    } catch (IOException | NoSuchAlgorithmException e) {
+    } catch (IOException | NoSuchAlgorithmException _) {
       // the client has gone
     }
   }

@@ -85,14 +85,14 @@ class HostileJmxTest {
   void startServer() throws Exception {
     System.setProperty("java.rmi.server.hostname", "127.0.0.1");
     RMIServerSocketFactory loopback =
-        any -> {
+        _ -> {
           ServerSocket socket = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
           port = socket.getLocalPort();
           return socket;
         };
     registry = LocateRegistry.createRegistry(0, null, loopback);
     JMXAuthenticator counting =
-        credentials -> {
+        _ -> {
           logins.incrementAndGet();
           return null;
         };
@@ -124,8 +124,8 @@ class HostileJmxTest {
   @Test
   void rejectsForeignClassFromTargetButNotElsewhere() throws Exception {
     answer = new Gadget();
-    Plan plan = Plan.named("small").load("once", iterations(1)).scenario("idle", it -> {}).build();
-    Orca.Builder library = Orca.test(() -> parameters -> plan);
+    Plan plan = Plan.named("small").load("once", iterations(1)).scenario("idle", _ -> {}).build();
+    Orca.Builder library = Orca.test(() -> _ -> plan);
 
     assertThat(library.probe(JvmProbe.of("127.0.0.1:" + port)).start().await().warnings())
         .anyMatch(warning -> warning.contains("REJECTED"));
@@ -163,7 +163,7 @@ class HostileJmxTest {
   void dialsNoAddressThatAnAnswerNames() throws Exception {
     AtomicInteger accepted = new AtomicInteger();
     RMIServerSocketFactory counting =
-        any ->
+        _ ->
             new ServerSocket(0, 0, InetAddress.getLoopbackAddress()) {
               @Override
               public Socket accept() throws IOException {
@@ -213,7 +213,7 @@ class HostileJmxTest {
   void printsNoExceptionOfTheTarget() throws Exception {
     AtomicInteger thrown = new AtomicInteger();
     InvocationHandler failing =
-        (proxy, method, arguments) -> {
+        (_, method, arguments) -> {
           if (method.getName().equals("invoke") && arguments[1].equals("readStream")) {
             thrown.incrementAndGet();
             throw new IllegalStateException("\033]0;title\007");
@@ -231,7 +231,7 @@ class HostileJmxTest {
         (MBeanServerForwarder) Proxy.newProxyInstance(null, types, failing));
     List<Throwable> printed = new CopyOnWriteArrayList<>();
     var before = Thread.getDefaultUncaughtExceptionHandler();
-    Thread.setDefaultUncaughtExceptionHandler((thread, e) -> printed.add(e));
+    Thread.setDefaultUncaughtExceptionHandler((_, e) -> printed.add(e));
     try {
       run();
     } finally {

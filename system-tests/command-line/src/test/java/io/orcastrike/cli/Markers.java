@@ -77,7 +77,7 @@ final class Markers {
     try (InputStream in =
         bytes[0] == 0x1f ? new GZIPInputStream(packed) : new InflaterInputStream(packed)) {
       in.transferTo(plain);
-    } catch (IOException e) {
+    } catch (IOException _) {
       // not compressed
     }
     return plain.toString(ISO_8859_1);

@@ -51,7 +51,7 @@ final class PackageGraph {
   }
 
   private void add(String from, String to) {
-    Set<String> used = uses.computeIfAbsent(from, name -> new TreeSet<>());
+    Set<String> used = uses.computeIfAbsent(from, _ -> new TreeSet<>());
     if (to.startsWith("io.orcastrike.") && !to.equals(from)) {
       used.add(to);
     }

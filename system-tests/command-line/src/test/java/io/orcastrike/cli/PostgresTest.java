@@ -277,7 +277,7 @@ class PostgresTest {
             .build();
 
     RunReport report =
-        Orca.test(() -> parameters -> plan)
+        Orca.test(() -> _ -> plan)
             .maxLag(ofMinutes(1))
             .probe(PostgresProbe.of(server.url(database, "monitor")))
             .start()
@@ -368,7 +368,7 @@ class PostgresTest {
     try (PostgresServer plain = new PostgresServer(second, "");
         ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       RunReport report =
-          test(1, it -> {})
+          test(1, _ -> {})
               .probe(PostgresProbe.of(server.url("postgres", "monitor")))
               .probe(PostgresProbe.of(server.url(database, "nosy")))
               .probe(PostgresProbe.of(server.url(database, "monitor")))
@@ -482,7 +482,7 @@ class PostgresTest {
   @Test
   void warnsOfDatabaseThatTheTargetDoesNotUse() throws Exception {
     RunReport report =
-        run(server.url(database, "monitor"), 1, it -> server.execute("postgres", "select 1"));
+        run(server.url(database, "monitor"), 1, _ -> server.execute("postgres", "select 1"));
 
     assertThat(warnings(report)).contains("check that the target uses this database");
   }
@@ -528,7 +528,7 @@ class PostgresTest {
             .scenario("visit", body)
             .threshold(p95().below(ofMillis(1_000)))
             .build();
-    return Orca.test(() -> parameters -> plan).maxLag(ofMinutes(1)).results(ResultFiles.in(out));
+    return Orca.test(() -> _ -> plan).maxLag(ofMinutes(1)).results(ResultFiles.in(out));
   }
 
   private static void execute(Connection connection, String sql) throws SQLException {

@@ -132,8 +132,7 @@ class RunTest {
   @Test
   void rejectsOutputFolderInUse() throws Exception {
     Path out = folder.resolve("out");
-    try (JournalFile journal =
-        JournalFile.create(PrivateFolder.makeIn(out).resolve(JournalFile.NAME))) {
+    try (JournalFile _ = JournalFile.create(PrivateFolder.makeIn(out).resolve(JournalFile.NAME))) {
       assertThat(console.run("run", "Small.java", "--out", "out")).isEqualTo(2);
     }
     assertThat(console.err()).contains("in use by a running leader", out.toString());

@@ -112,13 +112,12 @@ class UnloadingTest {
   public static final class Application {
     private Application() {}
 
-    @SuppressWarnings("try") // the drone and the lazy transport work on threads of their own
     public static void run(String redis, String target, String results) throws Exception {
       ClassPathLoader tests = new ClassPathLoader(() -> new Visits(target));
       try (RedisTransport ofLeader = RedisTransport.connect(RedisAddress.of(redis));
           RedisTransport ofDrone = RedisTransport.connect(RedisAddress.of(redis));
-          RedisTransport lazy = RedisTransport.connectLazily(RedisAddress.of(redis));
-          SwarmDrone drone = Orca.drone(tests, Swarm.on(ofDrone)).start();
+          RedisTransport _ = RedisTransport.connectLazily(RedisAddress.of(redis));
+          SwarmDrone _ = Orca.drone(tests, Swarm.on(ofDrone)).start();
           Run run =
               Orca.test(tests, tests.name())
                   .on(Swarm.on(ofLeader))

@@ -46,7 +46,7 @@ final class VictoriaMetrics implements AutoCloseable {
     try {
       request("/internal/force_flush");
       return true;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -28,7 +28,7 @@ final class Installation {
     Path lock = Path.of("target", "orca.lock");
     try (FileChannel file =
             FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        FileLock held = file.lock()) {
+        FileLock _ = file.lock()) {
       return made();
     }
   }

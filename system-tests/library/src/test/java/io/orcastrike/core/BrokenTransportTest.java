@@ -50,10 +50,10 @@ class BrokenTransportTest {
     LoadTest test =
         parameters -> {
           assertThat(parameters.secret("password")).isNotNull();
-          return Script.plan(LoadProfile.iterations(1).users(1), it -> {});
+          return Script.plan(LoadProfile.iterations(1).users(1), _ -> {});
         };
     ClassPathLoader loader = new ClassPathLoader(() -> test);
-    Orca.Builder run = Orca.test(loader, loader.name()).secrets(name -> Optional.of("sesame"));
+    Orca.Builder run = Orca.test(loader, loader.name()).secrets(_ -> Optional.of("sesame"));
 
     RunReport report = run.on(Swarm.on(new Broken(failure))).start().await();
 

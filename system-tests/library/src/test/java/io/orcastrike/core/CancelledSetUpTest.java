@@ -61,11 +61,11 @@ class CancelledSetUpTest {
         Run run =
             new Script()
                 .load(iterations(1), Script::step)
-                .setUp(parameters -> Seeds.VALUES)
-                .tearDown(values -> System.out.println("tearDown"))
+                .setUp(_ -> Seeds.VALUES)
+                .tearDown(_ -> System.out.println("tearDown"))
                 .run()
                 .start();
-        try (Socket unanswered = server.accept()) {
+        try (Socket _ = server.accept()) {
           run.close();
         }
         System.out.println(run.await().verdict() + " " + run.await().warnings());
@@ -97,11 +97,11 @@ class CancelledSetUpTest {
     script
         .tearDown(given::complete)
         .setUp(
-            parameters -> {
+            _ -> {
               running.countDown();
               try {
                 new CountDownLatch(1).await();
-              } catch (InterruptedException e) {
+              } catch (InterruptedException _) {
                 interrupted.countDown();
                 finish.await();
               }
@@ -122,7 +122,7 @@ class CancelledSetUpTest {
   void abortInterruptsARunningTearDown() throws Exception {
     CountDownLatch running = new CountDownLatch(1);
     script.tearDown(
-        values -> {
+        _ -> {
           running.countDown();
           new CountDownLatch(1).await();
         });

@@ -51,7 +51,7 @@ class DisruptionRunTest {
         .verify(
             ORDERS,
             Duration.ZERO,
-            (run, found) -> {
+            (_, found) -> {
               script.calls.add("read");
               stored.forEach(found);
             })
@@ -74,7 +74,7 @@ class DisruptionRunTest {
 
   private Orca.Builder run(Plan.Builder plan) {
     Plan built = plan.build();
-    return script.plan(parameters -> built).run();
+    return script.plan(_ -> built).run();
   }
 
   @Test
@@ -84,9 +84,9 @@ class DisruptionRunTest {
     Plan.Builder plan =
         plan(5, () -> failures.release(15))
             .threshold(errorRate().below(0.5).during("restart"))
-            .finalCheck("copies", run -> Files.copy(journal(live), journal(killed)));
+            .finalCheck("copies", _ -> Files.copy(journal(live), journal(killed)));
 
-    RunReport report = run(plan).drones(2).results(runId -> live).start().await();
+    RunReport report = run(plan).drones(2).results(_ -> live).start().await();
 
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(report.loadAnswer().headline())
@@ -142,7 +142,7 @@ class DisruptionRunTest {
   @Test
   void goesOnWhileCodeOverrunsAndWaitsForItBeforeItReadsTheLedgers() throws Exception {
     CountDownLatch cleanedUp = new CountDownLatch(1);
-    script.cleanup(drone -> cleanedUp.countDown());
+    script.cleanup(_ -> cleanedUp.countDown());
     Disruption slow =
         () -> {
           cleanedUp.await();

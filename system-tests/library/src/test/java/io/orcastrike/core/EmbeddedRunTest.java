@@ -68,7 +68,7 @@ class EmbeddedRunTest {
     Script script =
         new Script()
             .setUp(
-                parameters -> {
+                _ -> {
                   asked.await();
                   return Map.of();
                 });

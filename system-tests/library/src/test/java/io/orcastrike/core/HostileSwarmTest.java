@@ -48,7 +48,7 @@ class HostileSwarmTest {
   private final ClassPathLoader loader =
       new ClassPathLoader(
           () ->
-              parameters ->
+              _ ->
                   Plan.named("tiny")
                       .load("load", arrivalRate(perSecond(10)).hold(Duration.ofSeconds(2)))
                       .scenario("scenario", it -> it.step("step", () -> {}))

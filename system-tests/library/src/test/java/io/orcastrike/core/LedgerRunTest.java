@@ -50,7 +50,7 @@ class LedgerRunTest {
   private static final Duration LONG = Duration.ofMinutes(10);
 
   private final Queue<String> stored = new ConcurrentLinkedQueue<>();
-  private final Ledger.Reader readsAll = (run, found) -> stored.forEach(found);
+  private final Ledger.Reader readsAll = (_, found) -> stored.forEach(found);
 
   private static Plan.Builder plan(Scenario body) {
     return Plan.named("shop")
@@ -66,7 +66,7 @@ class LedgerRunTest {
 
   private static RunReport run(Plan.Builder plan) throws Exception {
     Plan built = plan.build();
-    return new Script().plan(parameters -> built).run().drones(3).start().await();
+    return new Script().plan(_ -> built).run().drones(3).start().await();
   }
 
   private void store(Iteration it) throws Exception {
@@ -180,10 +180,10 @@ class LedgerRunTest {
   @Test
   void keepsLedgersWhenThresholdsAreReplaced() throws Exception {
     Plan plan =
-        plan(it -> it.write(ORDERS, id -> {})).verify(ORDERS, Duration.ZERO, readsAll).build();
+        plan(it -> it.write(ORDERS, _ -> {})).verify(ORDERS, Duration.ZERO, readsAll).build();
     RunReport report =
         new Script()
-            .plan(parameters -> plan)
+            .plan(_ -> plan)
             .run()
             .thresholds(List.of(Threshold.parse("lost(orders) <= 59")))
             .start()
@@ -199,7 +199,7 @@ class LedgerRunTest {
   void readsAgainAfterAFailureAndWhileWritesAreMissing() throws Exception {
     AtomicInteger calls = new AtomicInteger();
     Ledger.Reader catchesUp =
-        (run, found) -> {
+        (_, found) -> {
           stored.stream().limit(20L * calls.incrementAndGet()).forEach(found);
           if (calls.get() == 1) {
             throw new IOException("starting up");
@@ -214,7 +214,7 @@ class LedgerRunTest {
   @Test
   void neitherPassesNorAccusesWhenTheReaderFails() throws Exception {
     Ledger.Reader breaksOff =
-        (run, found) -> {
+        (_, found) -> {
           stored.stream().limit(5).forEach(found);
           throw new IOException("connection reset");
         };
@@ -236,7 +236,7 @@ class LedgerRunTest {
         it ->
             it.write(
                 ORDERS,
-                id -> {
+                _ -> {
                   throw new IOException("refused");
                 });
     RunReport report = run(plan(refused).verify(ORDERS, LONG, readsAll));
@@ -254,10 +254,10 @@ class LedgerRunTest {
         it ->
             it.write(
                 ORDERS,
-                id -> {
+                _ -> {
                   try {
                     Script.waitForever(it);
-                  } catch (InterruptedException e) {
+                  } catch (InterruptedException _) {
                     // As a careless client does.
                   }
                 });
@@ -284,20 +284,20 @@ class LedgerRunTest {
 
   @Test
   void runsFinalChecksBetweenReaderAndTearDown() throws Exception {
-    Script script = new Script().setUp(parameters -> Map.of("table", "t1"));
+    Script script = new Script().setUp(_ -> Map.of("table", "t1"));
     Plan plan =
         plan(this::store)
-            .finalCheck("stock >= 0", run -> assertThat(-3).as("stock").isNotNegative())
+            .finalCheck("stock >= 0", _ -> assertThat(-3).as("stock").isNotNegative())
             .finalCheck("balanced", run -> script.calls.add("check " + run.values().get("table")))
             .verify(
                 ORDERS,
                 Duration.ZERO,
-                (run, found) -> {
+                (_, found) -> {
                   script.calls.add("read");
                   stored.forEach(found);
                 })
             .build();
-    RunReport report = script.plan(parameters -> plan).run().start().await();
+    RunReport report = script.plan(_ -> plan).run().start().await();
 
     assertThat(script.calls()).endsWith("cleanup", "read", "check t1", "tearDown");
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
@@ -313,10 +313,10 @@ class LedgerRunTest {
   void isInconclusiveWhenAFinalCheckCannotRun() throws Exception {
     RunReport report =
         run(
-            plan(it -> {})
+            plan(_ -> {})
                 .finalCheck(
                     "balanced",
-                    run -> {
+                    _ -> {
                       throw new IOException("no database");
                     }));
 
@@ -328,11 +328,11 @@ class LedgerRunTest {
   void verifiesTheWritesOfADebugRun() throws Exception {
     Plan plan =
         plan(this::store)
-            .scenario("refund", it -> it.write(REFUNDS, id -> {}))
+            .scenario("refund", it -> it.write(REFUNDS, _ -> {}))
             .verify(ORDERS, Duration.ZERO, readsAll)
             .verify(REFUNDS, Duration.ZERO, readsAll)
             .build();
-    DebugRun debugRun = DebugRun.of(new Script().plan(parameters -> plan).run());
+    DebugRun debugRun = DebugRun.of(new Script().plan(_ -> plan).run());
 
     assertThat(debugRun.verified())
         .hasSize(6)
@@ -345,7 +345,7 @@ class LedgerRunTest {
   void stopsReadingWhenTheRunIsStopped() throws Exception {
     CountDownLatch reading = new CountDownLatch(1);
     Ledger.Reader hangs =
-        (run, found) -> {
+        (_, _) -> {
           reading.countDown();
           new CountDownLatch(1).await();
         };
@@ -353,9 +353,9 @@ class LedgerRunTest {
     Plan plan =
         plan(this::store)
             .verify(ORDERS, LONG, hangs)
-            .finalCheck("balanced", run -> script.calls.add("check"))
+            .finalCheck("balanced", _ -> script.calls.add("check"))
             .build();
-    Run run = script.plan(parameters -> plan).run().start();
+    Run run = script.plan(_ -> plan).run().start();
     reading.await();
     assertThat(run.progress().orElseThrow().state()).isEqualTo(Progress.State.VERIFYING);
     run.stop("Ctrl-C");
@@ -371,7 +371,7 @@ class LedgerRunTest {
     Path copy = folder.resolve("copy");
     AtomicInteger calls = new AtomicInteger();
     Ledger.Reader copiesJournal =
-        (run, found) -> {
+        (_, found) -> {
           calls.incrementAndGet();
           Files.copy(
               PrivateFolder.in(folder).resolve("journal"),
@@ -381,17 +381,17 @@ class LedgerRunTest {
     Plan plan =
         plan(this::store)
             .verify(ORDERS, Duration.ZERO, copiesJournal)
-            .finalCheck("balanced", run -> calls.incrementAndGet())
+            .finalCheck("balanced", _ -> calls.incrementAndGet())
             .build();
-    ClassPathLoader loader = new ClassPathLoader(() -> parameters -> plan);
+    ClassPathLoader loader = new ClassPathLoader(() -> _ -> plan);
     try (InProcessTransport transport = new InProcessTransport()) {
       Swarm swarm = Swarm.on(transport).timeScale(0.1).quorumWithin(Duration.ofSeconds(30));
       Clock clock = new FreezeProofClock();
-      try (SwarmDrone drone = Orca.drone(loader, swarm).clock(clock).start()) {
+      try (SwarmDrone _ = Orca.drone(loader, swarm).clock(clock).start()) {
         Orca.test(loader, loader.name())
             .on(swarm)
             .clock(clock)
-            .results(runId -> folder)
+            .results(_ -> folder)
             .start()
             .await();
       }

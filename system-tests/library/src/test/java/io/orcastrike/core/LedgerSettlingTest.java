@@ -30,15 +30,15 @@ class LedgerSettlingTest {
   private static final Ledger ENDLESS = ORDERS.settlingFor(Duration.ofDays(30));
 
   private final Queue<String> stored = new ConcurrentLinkedQueue<>();
-  private final Ledger.Reader all = (run, found) -> stored.forEach(found);
-  private final Ledger.Reader oneLess = (run, found) -> stored.stream().skip(1).forEach(found);
+  private final Ledger.Reader all = (_, found) -> stored.forEach(found);
+  private final Ledger.Reader oneLess = (_, found) -> stored.stream().skip(1).forEach(found);
   private final Ledger.Reader oneTwice =
-      (run, found) -> {
+      (_, found) -> {
         stored.forEach(found);
         found.accept(stored.element());
       };
   private final Ledger.Reader fails =
-      (run, found) -> {
+      (_, _) -> {
         throw new IOException("refused");
       };
 
@@ -52,7 +52,7 @@ class LedgerSettlingTest {
             .verify(
                 ledger, deadline, (run, found) -> answers[calls.getAndIncrement()].read(run, found))
             .build();
-    return new Script().plan(parameters -> plan).run();
+    return new Script().plan(_ -> plan).run();
   }
 
   @Test
@@ -160,7 +160,7 @@ class LedgerSettlingTest {
             .scenario("buy", it -> it.write(ENDLESS, written::complete))
             .verify(ENDLESS, Duration.ZERO, all)
             .build();
-    Run run = new Script().plan(parameters -> plan).run().start();
+    Run run = new Script().plan(_ -> plan).run().start();
     written.get();
 
     run.stop("Ctrl-C");

@@ -34,7 +34,7 @@ class LimitedDroneTest {
   private static final DroneLimits LIMITS =
       DroneLimits.NONE.targets(List.of("*.test.example")).maxRate(60);
   private static final Function<String, Optional<String>> SECRETS =
-      name -> Optional.of("hidden.example");
+      _ -> Optional.of("hidden.example");
 
   private final Clock clock = new FreezeProofClock();
   private final InProcessTransport transport = new InProcessTransport();
@@ -43,7 +43,7 @@ class LimitedDroneTest {
   private final AtomicInteger prepared = new AtomicInteger();
   private final AtomicInteger setUps = new AtomicInteger();
   private volatile Function<Parameters, List<String>> targets =
-      parameters -> List.of("https://shop.test.example");
+      _ -> List.of("https://shop.test.example");
   private final ClassPathLoader loader = new ClassPathLoader(Tiny::new);
   private final SwarmDrone drone;
 
@@ -53,7 +53,7 @@ class LimitedDroneTest {
       Plan.Builder plan = Plan.named("tiny");
       targets.apply(parameters).forEach(plan::target);
       return plan.load("load", arrivalRate(perSecond(30)).hold(Duration.ofSeconds(1)))
-          .scenario("scenario", it -> {})
+          .scenario("scenario", _ -> {})
           .build();
     }
 
@@ -112,7 +112,7 @@ class LimitedDroneTest {
 
   @Test
   void refusesBeforeSetUpAndReportsReason() throws Exception {
-    targets = parameters -> List.of("https://shop.example");
+    targets = _ -> List.of("https://shop.example");
     RunReport report = builder(2).on(swarm.size(1)).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.NO_QUORUM);
     assertThat(report.reasons())
@@ -125,7 +125,7 @@ class LimitedDroneTest {
 
   @Test
   void refusesPlanWithoutTargetsBeforeSetUp() throws Exception {
-    targets = parameters -> List.of();
+    targets = _ -> List.of();
     RunReport report = builder(2).on(swarm.size(1)).start().await();
     assertThat(report.reasons()).singleElement().asString().contains("declares no targets");
     assertThat(setUps).hasValue(0);

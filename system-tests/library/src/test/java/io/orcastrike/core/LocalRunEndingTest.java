@@ -35,7 +35,7 @@ class LocalRunEndingTest {
         new Script()
             .load(
                 users(4).pacing(Duration.ofMillis(50)).hold(LONG),
-                it -> {
+                _ -> {
                   running.countDown();
                   finish.await();
                 });
@@ -120,12 +120,12 @@ class LocalRunEndingTest {
     Script script =
         new Script()
             .plan(
-                parameters ->
+                _ ->
                     Plan.named("tiny")
                         .load("load", users(4).pacing(Duration.ofMillis(8)).hold(LONG))
                         .scenario(
                             "scenario",
-                            it -> {
+                            _ -> {
                               throw new IllegalStateException("down");
                             })
                         .threshold(errorRate().below(0.5).abort())
@@ -147,7 +147,7 @@ class LocalRunEndingTest {
         new Script()
             .load(
                 users(1).hold(Duration.ofSeconds(2)).grace(Duration.ZERO),
-                it -> {
+                _ -> {
                   while (!free.get()) {
                     LockSupport.parkNanos(1_000_000L);
                     Thread.interrupted(); // it does not listen

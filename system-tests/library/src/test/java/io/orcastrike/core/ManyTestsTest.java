@@ -169,7 +169,7 @@ class ManyTestsTest {
         .loader(loader)
         .clock(clock)
         .timing(ProtocolTiming.IN_PROCESS)
-        .secrets(secret -> Optional.empty())
+        .secrets(_ -> Optional.empty())
         .warmUp(new DroneWarmUp(clock, JvmWarmUp.CODE))
         .limits(DroneLimits.NONE)
         .build();

@@ -95,7 +95,7 @@ class MistakesTest {
             if (it.number() == 3) {
               it.step("refund", () -> CompletableFuture.failedFuture(missing).get());
             }
-          } catch (ExecutionException e) {
+          } catch (ExecutionException _) {
             Script.step(it);
           }
         };
@@ -242,7 +242,7 @@ class MistakesTest {
             .threshold(Threshold.parse("p95(buy) < 800"))
             .threshold(p95().step("catalog > connect").below(LONG))
             .build();
-    Orca.Builder run = new Script().plan(parameters -> plan).run();
+    Orca.Builder run = new Script().plan(_ -> plan).run();
     List<String> texts =
         List.of(
             "step \"pay\" was not recorded (steps: \"catalog\", \"catalog > connect\")",
@@ -282,14 +282,14 @@ class MistakesTest {
   void blamesNoThresholdForMistakeAndMasksItsMessage() throws Exception {
     AtomicReference<Secret> password = new AtomicReference<>();
     Scenario body =
-        it -> {
+        _ -> {
           throw new UsageException("no account has " + password.get().reveal());
         };
     Script script =
         new Script()
             .load(iterations(12).users(3), body)
             .prepare(drone -> password.set(drone.parameters().secret("password")));
-    RunReport report = script.run().secrets(name -> Optional.of("open-sesame")).start().await();
+    RunReport report = script.run().secrets(_ -> Optional.of("open-sesame")).start().await();
 
     assertThat(report.verdict()).isEqualTo(Verdict.USAGE);
     assertThat(report.faults(Fault.Decisive.class))

@@ -31,7 +31,7 @@ class OnlyTest {
           .scenario("buy", 1, it -> it.step("pay", () -> {}));
 
   private Orca.Builder test() {
-    return new Script().plan(parameters -> plan.build()).run();
+    return new Script().plan(_ -> plan.build()).run();
   }
 
   @Test
@@ -40,7 +40,7 @@ class OnlyTest {
         List.of("p95(scenario look) < 1 ms", "count >= 40", "p95(step list) < 1 ms");
     omitted.forEach(rule -> plan.threshold(Threshold.parse(rule)));
     plan.threshold(Metric.count().scenario("buy").atLeast(10));
-    plan.verify(Ledger.named("views"), Duration.ZERO, (prefix, found) -> {});
+    plan.verify(Ledger.named("views"), Duration.ZERO, (_, _) -> {});
 
     RunReport report = test().only("buy").drones(2).start().await();
 

@@ -26,8 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 class PauseScaleTest {
   private static Orca.Builder run(LoadProfile profile, Scenario body) {
-    LoadTest test =
-        parameters -> Plan.named("pauses").load("load", profile).scenario("think", body).build();
+    LoadTest test = _ -> Plan.named("pauses").load("load", profile).scenario("think", body).build();
     return Orca.test(() -> test).maxLag(ofHours(1));
   }
 
@@ -77,7 +76,7 @@ class PauseScaleTest {
   @ValueSource(doubles = {-0.1, 101, Double.NaN})
   void rejectsFactor(double factor) {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> run(iterations(1), it -> {}).pauseScale(factor))
+        .isThrownBy(() -> run(iterations(1), _ -> {}).pauseScale(factor))
         .withMessage("pause scale must be between 0 and 100, was " + factor);
   }
 }

@@ -229,7 +229,7 @@ class RepeatedIterationTest {
 
   @Test
   void rejectsNumberBeyondAllTurnsOfUsers() throws Exception {
-    Script script = new Script().load(users(2).pacing(ofMillis(100)).hold(ofMillis(200)), it -> {});
+    Script script = new Script().load(users(2).pacing(ofMillis(100)).hold(ofMillis(200)), _ -> {});
 
     assertRejected(script, run(script.run()), "load:100", "never ran");
   }

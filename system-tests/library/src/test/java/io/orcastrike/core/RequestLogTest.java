@@ -49,7 +49,7 @@ class RequestLogTest {
               .build();
         };
     return Orca.test(() -> test)
-        .secrets(name -> Optional.of("open-sesame"))
+        .secrets(_ -> Optional.of("open-sesame"))
         .maxLag(Duration.ofHours(1));
   }
 
@@ -95,7 +95,7 @@ class RequestLogTest {
   void logsRequestsWithoutNamesAndKindsOfFailure() throws Exception {
     List<Scenario> bodies =
         List.of(
-            it -> {},
+            _ -> {},
             it -> {
               it.step("look", () -> {});
               it.require("found", false);
@@ -157,7 +157,7 @@ class RequestLogTest {
             .scenario("buy", it -> it.step("buy", () -> {}))
             .build();
 
-    RunReport report = Orca.test(() -> parameters -> plan).requestLog(folder).start().await();
+    RunReport report = Orca.test(() -> _ -> plan).requestLog(folder).start().await();
 
     assertThat(rows(report, 1))
         .map(row -> row.split(",", -1)[2])
@@ -272,7 +272,7 @@ class RequestLogTest {
   void doesNotStartWithoutWritableFolder() throws Exception {
     Path file = Files.createFile(folder.resolve("file"));
 
-    RunReport report = run(1, it -> {}).requestLog(file).start().await();
+    RunReport report = run(1, _ -> {}).requestLog(file).start().await();
 
     assertThat(report.verdict()).isNotEqualTo(Verdict.PASSED);
     assertThat(report.reasons().toString()).contains("cannot write the request log");
@@ -282,7 +282,7 @@ class RequestLogTest {
   void leaderCannotNameFolderForSwarm() {
     try (InProcessTransport transport = new InProcessTransport()) {
       assertThatIllegalArgumentException()
-          .isThrownBy(run(1, it -> {}).on(Swarm.on(transport)).requestLog(folder)::start)
+          .isThrownBy(run(1, _ -> {}).on(Swarm.on(transport)).requestLog(folder)::start)
           .withMessageContaining("set it on each drone");
     }
   }

@@ -163,9 +163,9 @@ class SetUpRowsTest {
         plan ->
             plan.finalCheck(
                 "copies the journal",
-                run -> Files.copy(PrivateFolder.in(folder).resolve("journal"), journal));
+                _ -> Files.copy(PrivateFolder.in(folder).resolve("journal"), journal));
 
-    RunReport live = local().results(runId -> folder).start().await();
+    RunReport live = local().results(_ -> folder).start().await();
 
     assertThat(live.verdict()).as("%s", live.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(live.iterationTotals().planned()).isEqualTo(12);

@@ -289,12 +289,12 @@ class SharedSwarmTest {
         };
     Swarm ofDrone = Swarm.on(failingOnce).namespace("tests").timeScale(0.1);
     start(Orca.drone(loader, ofDrone).name("a").clock(clock));
-    Run run = lead().results(runId -> folder).parameter("length", "1h").start();
+    Run run = lead().results(_ -> folder).parameter("length", "1h").start();
     loading.await();
 
     CompletableFuture<Throwable> uncaught = new CompletableFuture<>();
     Thread.UncaughtExceptionHandler previous = Thread.getDefaultUncaughtExceptionHandler();
-    Thread.setDefaultUncaughtExceptionHandler((thread, error) -> uncaught.complete(error));
+    Thread.setDefaultUncaughtExceptionHandler((_, error) -> uncaught.complete(error));
     try {
       broken.set(true);
       assertThat(uncaught.get()).hasMessage("password hunter2");
@@ -312,7 +312,7 @@ class SharedSwarmTest {
   @Test
   void preparationWithoutLoadCountsAsARun() throws Exception {
     SwarmDrone drone = start(drone("a").maxRuns(1));
-    try (Run run = lead().parameter("hang", "politely").start()) {
+    try (Run _ = lead().parameter("hang", "politely").start()) {
       hanging.await();
     }
 

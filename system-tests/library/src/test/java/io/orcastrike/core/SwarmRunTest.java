@@ -48,7 +48,7 @@ class SwarmRunTest {
   private final Queue<Long> numbers = new ConcurrentLinkedQueue<>();
   private final CountDownLatch loading = new CountDownLatch(3);
   private volatile Duration length = Duration.ofSeconds(1);
-  private final ClassPathLoader loader = new ClassPathLoader(() -> parameters -> plan());
+  private final ClassPathLoader loader = new ClassPathLoader(() -> _ -> plan());
   @TempDir Path folder;
 
   private Plan plan() {
@@ -91,7 +91,7 @@ class SwarmRunTest {
     Feeder<Integer> rows = Feeder.of("rows", List.of(1));
     Plan plan =
         Script.plan(arrivalRate(perSecond(30)).hold(Duration.ofHours(1)), it -> it.row(rows));
-    ClassPathLoader mistaken = new ClassPathLoader(() -> parameters -> plan);
+    ClassPathLoader mistaken = new ClassPathLoader(() -> _ -> plan);
     drones.add(Orca.drone(mistaken, swarm).clock(clock).name("a").start());
     drones.add(Orca.drone(mistaken, swarm).clock(clock).name("b").start());
 

@@ -47,8 +47,8 @@ class TerminatedRunTest {
                         return released.get();
                       });
                 })
-            .cleanup(drone -> hang())
-            .tearDown(values -> hang());
+            .cleanup(_ -> hang())
+            .tearDown(_ -> hang());
 
     Run run = script.run().probe(probe(() -> this::hang)).sink(sinkHangingAt("ended")).start();
     RunReport report = terminate(run);

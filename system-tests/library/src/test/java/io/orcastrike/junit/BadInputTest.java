@@ -70,7 +70,7 @@ class BadInputTest {
             .grace(Duration.ofMillis(500));
 
     RunReport report =
-        LoadTestRunner.run(Truth.runAnywhere(plan(load, it -> never.await()).build()));
+        LoadTestRunner.run(Truth.runAnywhere(plan(load, _ -> never.await()).build()));
 
     assertThat(report).isBalanced().isComplete().hasVerdict(Verdict.FAILED);
     assertThat(report).hasError("no response in the time allowed after the load");
@@ -98,7 +98,7 @@ class BadInputTest {
   void reportsScenarioThatIgnoresInterrupts() throws Exception {
     AtomicBoolean over = new AtomicBoolean();
     LoadProfile load = iterations(3).users(3).maxDuration(Duration.ofSeconds(1));
-    Plan plan = plan(load.grace(Duration.ofMillis(200)), it -> sleepDeeply(over)).build();
+    Plan plan = plan(load.grace(Duration.ofMillis(200)), _ -> sleepDeeply(over)).build();
     try {
       RunReport report = LoadTestRunner.run(Truth.runAnywhere(plan));
 
@@ -193,7 +193,7 @@ class BadInputTest {
     while (!over.get()) {
       try {
         new CountDownLatch(1).await(100, TimeUnit.MILLISECONDS);
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         // this is what authors must not do
       }
     }

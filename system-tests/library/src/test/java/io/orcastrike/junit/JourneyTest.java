@@ -98,7 +98,7 @@ class JourneyTest {
             it.step("cart", pages::call);
             it.step("pay", payments::call);
           });
-    } catch (IOException e) {
+    } catch (IOException _) {
       it.count("refused payments", 1);
     }
   }

@@ -65,7 +65,7 @@ final class Lockstep {
    * @param users how many users wait for their next turn between two ticks
    */
   RunReport run(Orca.Builder builder, Duration until, int users) throws Exception {
-    return run(builder, until, tick -> clock.awaitSleepers(DRONE_THREADS + users));
+    return run(builder, until, _ -> clock.awaitSleepers(DRONE_THREADS + users));
   }
 
   /**

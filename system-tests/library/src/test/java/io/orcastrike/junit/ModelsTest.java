@@ -48,7 +48,7 @@ class ModelsTest {
         run(
             load,
             it -> {
-              AtomicInteger own = active.computeIfAbsent(it.user(), key -> new AtomicInteger());
+              AtomicInteger own = active.computeIfAbsent(it.user(), _ -> new AtomicInteger());
               max.accumulateAndGet(own.incrementAndGet(), Math::max);
               it.step("wait", () -> take(Duration.ofMillis(20)));
               own.decrementAndGet();
@@ -70,7 +70,7 @@ class ModelsTest {
             users(6).hold(Duration.ofMillis(1_200)).pacing(Duration.ofMillis(60)),
             it ->
                 starts
-                    .computeIfAbsent(it.user(), user -> new CopyOnWriteArrayList<>())
+                    .computeIfAbsent(it.user(), _ -> new CopyOnWriteArrayList<>())
                     .add(lockstep.clock().nanos()));
 
     RunReport report = lockstep.run(lockstep.builder(plan), Duration.ofMillis(1_190), 6);
@@ -129,8 +129,7 @@ class ModelsTest {
   void reportsWarmUpWithoutEvaluatingIt() throws Exception {
     var load = Truth.rate(100, Duration.ofSeconds(3)).warmUp(Duration.ofSeconds(1));
 
-    RunReport report =
-        new Lockstep().runCalls(load, number -> number < 100 ? 500 : 10, number -> true);
+    RunReport report = new Lockstep().runCalls(load, number -> number < 100 ? 500 : 10, _ -> true);
 
     assertThat(report).passed().isBalanced().hasNoErrors();
     assertThat(report).startedIterations().isEqualTo(300);
@@ -149,7 +148,7 @@ class ModelsTest {
             .hold(Duration.ofSeconds(1))
             .grace(Duration.ofMillis(200));
 
-    RunReport report = run(load, it -> take(Duration.ofMillis(600)));
+    RunReport report = run(load, _ -> take(Duration.ofMillis(600)));
 
     assertThat(report).passed().isBalanced().hasNoErrors();
     assertThat(report).succeededIterations().isEqualTo(10);

@@ -42,7 +42,7 @@ class StallTest {
             .runCalls(
                 Truth.rate(100, Duration.ofSeconds(20)),
                 number -> number >= 800 && number < 1_000 ? (1_000 - number) * 10 : 0,
-                number -> true);
+                _ -> true);
 
     assertThat(report).passed().isComplete().isBalanced().hasNoErrors();
     assertThat(report).droppedIterations().isZero();

@@ -27,7 +27,7 @@ class StubServerTest {
   @Test
   void followsScriptAndLogsRequests() throws Exception {
     StubScript script =
-        (number, elapsed) ->
+        (number, _) ->
             switch ((int) number) {
               case 0 -> StubScript.Reply.after(Duration.ofMillis(30));
               case 1 -> new StubScript.Reply(Duration.ZERO, StubScript.Kind.FAILURE);

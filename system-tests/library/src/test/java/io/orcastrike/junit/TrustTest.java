@@ -29,7 +29,7 @@ class TrustTest {
   void healthyRunOnThreeDronesIsValid() throws Exception {
     var load = Truth.rate(100, Duration.ofSeconds(4));
 
-    RunReport report = new Lockstep().runCalls(load, number -> 10, number -> true);
+    RunReport report = new Lockstep().runCalls(load, _ -> 10, _ -> true);
 
     assertThat(report).passed().hasNoErrors();
     assertThat(report).droppedIterations().isZero();
@@ -58,7 +58,7 @@ class TrustTest {
     var load = Truth.rate(100, Duration.ofSeconds(3)).maxInFlight(60, WhenFull.DROP);
 
     // The first 60 arrivals take all places, which are free again from 1.5 s on.
-    RunReport report = new Lockstep().runCalls(load, number -> 1_490, number -> number % 150 < 60);
+    RunReport report = new Lockstep().runCalls(load, _ -> 1_490, number -> number % 150 < 60);
 
     assertThat(report).hasVerdict(Verdict.FAILED).isBalanced();
     assertThat(report.faults(Fault.LoadNotGenerated.class)).isEmpty();
@@ -73,7 +73,7 @@ class TrustTest {
     Plan plan =
         Plan.named("too much")
             .load("load", Truth.rate(8_000_000, Duration.ofSeconds(3)))
-            .scenario("nothing", it -> {})
+            .scenario("nothing", _ -> {})
             .build();
 
     RunReport report = LoadTestRunner.run(Truth.run(plan).drones(1));
@@ -92,7 +92,7 @@ class TrustTest {
     Plan plan =
         Plan.named("burning")
             .load("load", Truth.rate(150 * processors, Duration.ofSeconds(2)))
-            .scenario("burn", it -> burn(Duration.ofMillis(10)))
+            .scenario("burn", _ -> burn(Duration.ofMillis(10)))
             .threshold(p95().below(Duration.ofMillis(250)))
             .build();
 
@@ -112,7 +112,7 @@ class TrustTest {
     Plan plan =
         Plan.named("late")
             .load("load", Truth.rate(200, Duration.ofSeconds(2)))
-            .scenario("nothing", it -> {})
+            .scenario("nothing", _ -> {})
             .threshold(p95().below(Duration.ofMillis(100)))
             .build();
     Lockstep lockstep = new Lockstep();

@@ -30,7 +30,7 @@ final class Truth {
 
   /** Begins a run on three drones. */
   static Orca.Builder run(Plan plan) {
-    return Orca.test(() -> parameters -> plan).drones(3);
+    return Orca.test(() -> _ -> plan).drones(3);
   }
 
   /** As {@link #run}, for a run that neither a busy machine nor a frozen JVM disturbs. */

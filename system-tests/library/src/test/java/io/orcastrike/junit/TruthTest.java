@@ -37,7 +37,7 @@ class TruthTest {
 
   /** 10 to 60 ms, evenly, in an order that looks random. */
   private static final StubScript SCRIPT =
-      (number, elapsed) ->
+      (number, _) ->
           StubScript.Reply.after(Duration.ofNanos(10_000_000 + number * 7_919 % 5_000 * 10_000));
 
   private final Clock clock = new FreezeProofClock();

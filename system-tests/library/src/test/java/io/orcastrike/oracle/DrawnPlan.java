@@ -144,7 +144,7 @@ final class DrawnPlan {
     return it -> {
       try {
         part.run(it);
-      } catch (IOException e) {
+      } catch (IOException _) {
         it.count("caught", 1);
       }
     };

@@ -56,7 +56,7 @@ record FaultOracle(TroubledPlan drawn, Oracle log, Fault fault) {
       case Fault.Slowdown it -> slowdown(it);
       case Fault.Stall it -> stall(it);
       case Fault.Hang it -> hang(it);
-      case Fault.DronesTooBusy it -> List.of(); // has no figures
+      case Fault.DronesTooBusy _ -> List.of(); // has no figures
       case Fault.DroneSuspended it -> List.of(time(it.length(), Range.around(drawn.frozen, 100)));
       case Fault.UsersDelayed it -> {
         Load load = drawn.loads.get(it.workload());

@@ -83,7 +83,7 @@ class FaultOracleTest {
     return new Rule(
         threshold,
         log -> log.rows().isEmpty() ? Optional.empty() : Optional.of(log.throughput()),
-        row -> false);
+        _ -> false);
   }
 
   static LongStream seeds() {

@@ -166,7 +166,7 @@ final class Oracle {
   }
 
   Range count() {
-    return count(row -> true);
+    return count(_ -> true);
   }
 
   /** Leaves out what failed or only waited between requests. */

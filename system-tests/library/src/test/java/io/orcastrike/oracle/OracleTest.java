@@ -80,7 +80,7 @@ class OracleTest {
     Plan plan = drawn.plan().build();
 
     RunReport report =
-        Orca.test(() -> parameters -> plan)
+        Orca.test(() -> _ -> plan)
             .drones(seed % 3 == 1 ? 1 : 3)
             .seed(seed)
             .maxLag(ofHours(1))

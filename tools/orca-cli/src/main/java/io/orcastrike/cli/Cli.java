@@ -93,7 +93,7 @@ final class Cli {
       if (!configuration.isKnownTo(line)) { // loading all commands takes a third of a second
         configuration.requireKnown(commandLine(configuration, List.of()));
       }
-      line.setExecutionExceptionHandler((thrown, command, parsed) -> failed(thrown, all));
+      line.setExecutionExceptionHandler((thrown, _, _) -> failed(thrown, all));
       line.setExecutionStrategy(parsed -> execute(parsed, configuration));
       return printed(line.execute(forParser(line, all).toArray(String[]::new)));
     } catch (ParameterException e) {

@@ -39,7 +39,7 @@ public final class Main {
     HeapGuard heap = HeapGuard.install();
     try {
       return heap.exitCode(new Cli(console).run(arguments));
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       heap.outOfMemory();
       return heap.exitCode(0);
     }

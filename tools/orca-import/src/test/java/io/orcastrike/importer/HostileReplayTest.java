@@ -117,7 +117,7 @@ class HostileReplayTest {
         (text, type) -> {
           Map<String, String> words = new HashMap<>(encodings(inShell(text), ""));
           words.put("O", "http://" + server.authority());
-          words.replaceAll((name, value) -> "'" + value.replace("'", "'\\''") + "'");
+          words.replaceAll((_, value) -> "'" + value.replace("'", "'\\''") + "'");
           return TestFromRecording.ofCurl(Dialogue.fill(CURL, words), type, folder);
         },
         text ->
@@ -162,7 +162,7 @@ class HostileReplayTest {
           IntStream.range(0, messages.size() / 2)
               .mapToObj(call -> messages.get(2 * call + 1))
               .toList());
-      compiled.run(i, Map.of(), name -> "hunter");
+      compiled.run(i, Map.of(), _ -> "hunter");
       List<Request> arrived = server.take();
       Judge judge = new Judge(tests.get(i));
       assertThat(arrived).hasSize(messages.size() / 2);

@@ -132,7 +132,7 @@ class ImportedRequestsTest {
       Map<String, String> headers = new TreeMap<>(request.headers());
       headers.keySet().removeAll(List.of("accept-encoding", "content-length", "expect"));
       headers.computeIfPresent(
-          "user-agent", (name, value) -> value.replaceFirst("^(curl|orca)/.*", ""));
+          "user-agent", (_, value) -> value.replaceFirst("^(curl|orca)/.*", ""));
       String body = request.body();
       String[] type = headers.getOrDefault("content-type", "").split("boundary=", 2);
       if (type.length == 2) {

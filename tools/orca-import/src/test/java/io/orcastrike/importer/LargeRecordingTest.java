@@ -53,7 +53,7 @@ class LargeRecordingTest {
     try (RequestLog server = new RequestLog()) {
       TestFromRecording test = imported("PUT /?%s | $FORM | %1$s\n200".formatted(fields));
       CompiledTests.of(List.of(test), folder)
-          .run(0, Map.of("target", "http://" + server.authority()), name -> "");
+          .run(0, Map.of("target", "http://" + server.authority()), _ -> "");
       assertThat(server.take())
           .singleElement()
           .extracting(RequestLog.Request::line, RequestLog.Request::body)

@@ -101,7 +101,7 @@ class MultipartFormTest {
       server.answerWith(
           List.of(new Message("200", Map.of("Content-Type", "text/html"), page(encoding, 33))));
       CompiledTests.of(List.of(test), folder)
-          .run(0, Map.of("target", "http://" + server.authority()), name -> "");
+          .run(0, Map.of("target", "http://" + server.authority()), _ -> "");
       Request save = server.take().getLast();
       String type = save.headers().getOrDefault("content-type", "");
       return save.body().replace(type.replaceFirst(".*boundary=", ""), "B");

@@ -362,7 +362,7 @@ class ReplayTest {
     server.start();
     try {
       String target = "http://127.0.0.1:" + server.getAddress().getPort();
-      CompiledTests.of(List.of(test), folder).run(0, Map.of("target", target), name -> "sesame");
+      CompiledTests.of(List.of(test), folder).run(0, Map.of("target", target), _ -> "sesame");
     } finally {
       server.stop(0);
     }
@@ -373,7 +373,7 @@ class ReplayTest {
   private static void respond(HttpExchange exchange, List<Message> expected, List<Message> seen)
       throws IOException {
     Map<String, String> headers = new LinkedHashMap<>(expected.get(seen.size()).headers());
-    headers.replaceAll((name, value) -> exchange.getRequestHeaders().getFirst(name));
+    headers.replaceAll((name, _) -> exchange.getRequestHeaders().getFirst(name));
     String head = exchange.getRequestMethod() + " " + exchange.getRequestURI();
     seen.add(
         new Message(head, headers, new String(exchange.getRequestBody().readAllBytes(), UTF_8)));

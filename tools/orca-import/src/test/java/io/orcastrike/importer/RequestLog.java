@@ -60,7 +60,7 @@ final class RequestLog implements AutoCloseable {
                 ? new Message("307", Map.of("Location", "/new"), "")
                 : new Message("200", Map.of(), "");
         write(client, Objects.requireNonNullElse(answers.poll(), empty));
-      } catch (IOException e) {
+      } catch (IOException _) {
         // The server is closed, or the test reports the missing request.
       }
     }

@@ -79,7 +79,7 @@ record DumpTexts(List<String> lines, List<List<Integer>> pieces) {
     }
 
     private static <T> int index(Map<T, Integer> known, T value) {
-      return known.computeIfAbsent(value, any -> known.size());
+      return known.computeIfAbsent(value, _ -> known.size());
     }
 
     DumpTexts build() {

@@ -86,7 +86,7 @@ public final class IncidentRecorder extends Observations {
   public synchronized DumpRecorder ofJvm(String source, Recorder recorder) {
     measuredFrom = recorder.measuredFrom();
     DumpRecorder next = super.ofJvm(source, recorder);
-    Incident.Jvm jvm = jvms.computeIfAbsent(source, any -> new Incident.Jvm());
+    Incident.Jvm jvm = jvms.computeIfAbsent(source, _ -> new Incident.Jvm());
     return new DumpRecorder() {
       private Replies replies = new Replies();
       private int processors;
@@ -139,7 +139,7 @@ public final class IncidentRecorder extends Observations {
   public synchronized DatabaseRecorder ofDatabase(String source, Recorder recorder) {
     measuredFrom = recorder.measuredFrom();
     DatabaseRecorder next = super.ofDatabase(source, recorder);
-    Incident.Database database = databases.computeIfAbsent(source, any -> new Incident.Database());
+    Incident.Database database = databases.computeIfAbsent(source, _ -> new Incident.Database());
     return new DatabaseRecorder() {
       @Override
       public void executed(Instant from, Instant to, Map<String, Usage> statements) {

@@ -17,7 +17,7 @@ interface Operations {
         Proxy.newProxyInstance(
             Operations.class.getClassLoader(),
             new Class<?>[] {MBeanServerConnection.class},
-            (proxy, method, arguments) -> {
+            (_, method, arguments) -> {
               Callable<Object> original = () -> method.invoke(server, arguments);
               try {
                 return method.getName().equals("invoke")

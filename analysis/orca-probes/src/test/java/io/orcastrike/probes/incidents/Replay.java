@@ -86,7 +86,7 @@ final class Replay implements Recorder {
         .probes(
             Stream.concat(
                     Stream.of("JvmProbe"),
-                    incident.databases().keySet().stream().map(any -> "PostgresProbe"))
+                    incident.databases().keySet().stream().map(_ -> "PostgresProbe"))
                 .map(type -> new ProbeResult(type, true))
                 .toList())
         .costs(run.costs())
@@ -112,7 +112,7 @@ final class Replay implements Recorder {
   private MBeanServerConnection server(Incident.Dump dump) {
     return Operations.intercept(
         ManagementFactory.getPlatformMBeanServer(),
-        (operation, parameters, original) ->
+        (operation, parameters, _) ->
             switch (operation) {
               case "threadPrint" -> incident.texts().text(dump.platform());
               case "threadDumpToFile" ->
@@ -192,8 +192,8 @@ final class Replay implements Recorder {
     double second = second(to);
     if (second >= 0 && second < incident.run().load().getLast().toSecond()) {
       derived
-          .computeIfAbsent(metric, any -> new TreeMap<>())
-          .computeIfAbsent((int) second, any -> new DoubleSummaryStatistics())
+          .computeIfAbsent(metric, _ -> new TreeMap<>())
+          .computeIfAbsent((int) second, _ -> new DoubleSummaryStatistics())
           .accept(value);
     }
   }

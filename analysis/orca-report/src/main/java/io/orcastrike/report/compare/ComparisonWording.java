@@ -63,7 +63,7 @@ final class ComparisonWording {
     Map<Omission, List<String>> names = new LinkedHashMap<>();
     for (SharedScenario scenario : scenarios) {
       for (Omission omission : scenario.omissions()) {
-        names.computeIfAbsent(omission, any -> new ArrayList<>()).add(scenario.name());
+        names.computeIfAbsent(omission, _ -> new ArrayList<>()).add(scenario.name());
       }
     }
     return names.entrySet().stream()

@@ -81,7 +81,7 @@ final class RunSamples {
 
   /** Returns the figures that a threshold would judge. */
   Stats measured(Selector key) {
-    return selected.computeIfAbsent(key, first -> StatsData.select(report.measured(), key));
+    return selected.computeIfAbsent(key, _ -> StatsData.select(report.measured(), key));
   }
 
   /** Returns a figure of the measured load plus that of the warm-up. */
@@ -225,7 +225,7 @@ final class RunSamples {
     for (Stats.Point block : blocks) {
       pieces
           .computeIfAbsent(
-              (block.fromSecond() - from) * max / length, piece -> new DistributionBuilder())
+              (block.fromSecond() - from) * max / length, _ -> new DistributionBuilder())
           .add(block.timesMicros());
     }
     return pieces.values().stream().map(DistributionBuilder::build).toList();

@@ -149,7 +149,7 @@ public final class ResultJson {
                   ReportMapper.JSON.readValue(second, RunReport.class),
                   rest.deliveries(),
                   rest.baseline()));
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       return Optional.empty();
     }
   }

@@ -32,7 +32,7 @@ class LatencySampleTest {
   }
 
   private static boolean areLonger(IntUnaryOperator slowOnes) {
-    return times(slowOnes).areLonger(times(second -> 0), 99, 1_000, 3);
+    return times(slowOnes).areLonger(times(_ -> 0), 99, 1_000, 3);
   }
 
   private static LatencySample times(IntUnaryOperator slowOnes) {

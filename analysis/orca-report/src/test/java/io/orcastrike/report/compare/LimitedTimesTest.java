@@ -44,8 +44,8 @@ class LimitedTimesTest {
 
   @Test
   void isWorseIfTheFirstTokenComesLater(@TempDir Path folder) throws Exception {
-    RunReport old = firstToken(FIRST_TOKEN, number -> 200);
-    RunReport slow = firstToken(FIRST_TOKEN, number -> 1_000);
+    RunReport old = firstToken(FIRST_TOKEN, _ -> 200);
+    RunReport slow = firstToken(FIRST_TOKEN, _ -> 1_000);
     Baseline.in(folder).check(old);
 
     assertThat(TextSummary.of(old, slow, compare(old, slow)).brief())
@@ -66,9 +66,9 @@ class LimitedTimesTest {
 
   @Test
   void comparesAPhaseFromTheRunThatAddsItsThreshold() throws Exception {
-    RunReport old = firstToken(p95().below(ofSeconds(2)), number -> 200);
+    RunReport old = firstToken(p95().below(ofSeconds(2)), _ -> 200);
 
-    assertThat(compare(old, firstToken(FIRST_TOKEN, number -> 1_000)).outcome())
+    assertThat(compare(old, firstToken(FIRST_TOKEN, _ -> 1_000)).outcome())
         .isEqualTo(Outcome.WORSE);
   }
 
@@ -76,7 +76,7 @@ class LimitedTimesTest {
   void leavesOutAPhaseThatNoThresholdNames() throws Exception {
     Threshold limit = p95().eachRequest().below(ofSeconds(2));
 
-    assertThat(compare(firstToken(limit, n -> 200), firstToken(limit, n -> 1_000)).outcome())
+    assertThat(compare(firstToken(limit, _ -> 200), firstToken(limit, _ -> 1_000)).outcome())
         .isEqualTo(Outcome.NOISE);
   }
 
@@ -85,7 +85,7 @@ class LimitedTimesTest {
     Threshold limit = p99().step("chat > TTFT").below(ofSeconds(2));
     RunReport stalling = firstToken(limit, number -> number % 25 == 0 ? 1_500 : 200);
 
-    assertThat(changed(compare(firstToken(limit, number -> 200), stalling)))
+    assertThat(changed(compare(firstToken(limit, _ -> 200), stalling)))
         .containsExactly("p99 of \"chat > TTFT\" rose from 200 ms to 1.5 s");
   }
 

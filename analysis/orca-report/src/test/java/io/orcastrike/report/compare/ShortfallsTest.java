@@ -28,7 +28,7 @@ class ShortfallsTest {
   @Test
   void reportsStepThatIsNoLongerReached() {
     assertNotComparable(
-        shop(1, run -> {}),
+        shop(1, _ -> {}),
         shop(2, run -> run.buying = 0),
         "step \"buy\" is no longer reached: from 100 to 0 times per 100 iterations");
     assertNotComparable(
@@ -40,8 +40,8 @@ class ShortfallsTest {
   @Test
   void reportsStepThatIsReachedLessOften() {
     String reason = "step \"buy\" is reached less often";
-    assertNotComparable(shop(1, run -> {}), shop(2, run -> run.buying = 0.1), reason);
-    assertNotComparable(shop(1, run -> run.purchases = 5), shop(2, run -> {}), reason);
+    assertNotComparable(shop(1, _ -> {}), shop(2, run -> run.buying = 0.1), reason);
+    assertNotComparable(shop(1, run -> run.purchases = 5), shop(2, _ -> {}), reason);
   }
 
   @Test
@@ -55,15 +55,15 @@ class ShortfallsTest {
   @Test
   void reportsVanishedCheckScenarioAndWorkload() {
     assertNotComparable(
-        shop(1, run -> {}),
+        shop(1, _ -> {}),
         shop(2, run -> run.checking = 0),
         "check \"paid\" of visit is no longer reached");
     assertNotComparable(
         shop(1, run -> run.searching = 0.1),
-        shop(2, run -> {}),
+        shop(2, _ -> {}),
         "scenario search is no longer reached");
     assertNotComparable(
-        shop(1, run -> {}).arrivals("b", 1, 20), shop(2, run -> {}), "workload b is missing");
+        shop(1, _ -> {}).arrivals("b", 1, 20), shop(2, _ -> {}), "workload b is missing");
   }
 
   @Test
@@ -81,19 +81,19 @@ class ShortfallsTest {
   @Test
   void reportsLessLoadInOneOfTwoWorkloads() {
     assertNotComparable(
-        shop(1, run -> {}).arrivals("b", 4, 10),
-        shop(2, run -> {}).arrivals("b", 2, 10),
+        shop(1, _ -> {}).arrivals("b", 4, 10),
+        shop(2, _ -> {}).arrivals("b", 2, 10),
         "less load in workload b");
     assertNotComparable(
-        shop(1, run -> {}).users("b", 2, 20),
-        shop(2, run -> {}).users("b", 1, 20),
+        shop(1, _ -> {}).users("b", 2, 20),
+        shop(2, _ -> {}).users("b", 1, 20),
         "less load in workload b");
   }
 
   @Test
   void refusesDifferentPauseScalesEvenIfSlower() {
     assertNotComparable(
-        shop(1, run -> {}),
+        shop(1, _ -> {}),
         shop(2, run -> run.pauseScale = 0).with(run -> run.stepSeconds *= 3),
         "cannot compare runs of different pause scales: 1 and 0");
   }
@@ -101,7 +101,7 @@ class ShortfallsTest {
   @Test
   void refusesDifferentSelections() {
     assertNotComparable(
-        shop(1, run -> {}),
+        shop(1, _ -> {}),
         shop(2, run -> run.only = List.of("buy")),
         "cannot compare runs of different selections: the whole plan and only \"buy\" of the plan");
   }
@@ -109,7 +109,7 @@ class ShortfallsTest {
   @Test
   void reportsLowerScale() {
     assertNotComparable(
-        shop(1, run -> {}), shop(2, run -> run.scale = 0.98), "less load: scale from 1.0 to 0.98");
+        shop(1, _ -> {}), shop(2, run -> run.scale = 0.98), "less load: scale from 1.0 to 0.98");
   }
 
   @Test
@@ -191,7 +191,7 @@ class ShortfallsTest {
   @Test
   void ratesRegressionAtLowerLoadAsWorse() {
     ModelledRun slow = new ModelledRun(2).with(run -> run.stepSeconds *= 2).arrivals("a", 10, 20);
-    assertThat(compare(shop(1, run -> {}).report(), slow.report()).outcome())
+    assertThat(compare(shop(1, _ -> {}).report(), slow.report()).outcome())
         .isEqualTo(Outcome.WORSE);
   }
 

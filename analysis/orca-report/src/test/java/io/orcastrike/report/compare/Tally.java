@@ -32,19 +32,18 @@ final class Tally {
   double pausedSeconds;
 
   Tally part(Kind kind, String name) {
-    return parts.computeIfAbsent(new Part(kind, name), first -> new Tally());
+    return parts.computeIfAbsent(new Part(kind, name), _ -> new Tally());
   }
 
   /** Returns a workload's part of a scenario. A scenario without any belongs to all workloads. */
   Tally workload(String name) {
-    return workloads.computeIfAbsent(name, first -> new Tally());
+    return workloads.computeIfAbsent(name, _ -> new Tally());
   }
 
   /** Returns the times of the successes in some seconds, to add to. */
   DistributionBuilder successes(int from, int to) {
     return successes.computeIfAbsent(
-        spans.computeIfAbsent(from, first -> new Span(from, to)),
-        first -> new DistributionBuilder());
+        spans.computeIfAbsent(from, _ -> new Span(from, to)), _ -> new DistributionBuilder());
   }
 
   /** Returns the tree of a run whose load lasted so long. */

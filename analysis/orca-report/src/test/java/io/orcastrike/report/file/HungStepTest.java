@@ -43,7 +43,7 @@ class HungStepTest {
             .load(load, HungStepTest::buy)
             .run()
             .drones(2)
-            .results(runId -> folder)
+            .results(_ -> folder)
             .sink(SINK)
             .start()
             .await();

@@ -214,7 +214,7 @@ final class RandomReports {
         .parameters(map(this::text))
         .tags(map(this::text))
         .peak(Load.NONE.with(2.5, 3))
-        .launch(Launch.by(Launch.Tool.MAVEN).map(any -> text()))
+        .launch(Launch.by(Launch.Tool.MAVEN).map(_ -> text()))
         .note(text())
         .traceUrl(Optional.of(text()))
         .maxLag(Duration.ofNanos(random.nextLong(1L << 52)))

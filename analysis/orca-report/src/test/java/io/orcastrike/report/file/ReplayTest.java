@@ -72,12 +72,12 @@ class ReplayTest {
   @Test
   void keepsErrorMessagesOutOfTheIntervals() throws Exception {
     Scenario failing =
-        it -> {
+        _ -> {
           throw new IOException("from the target");
         };
 
     RunReport report =
-        new Script().load(iterations(3), failing).run().results(runId -> folder).start().await();
+        new Script().load(iterations(3), failing).run().results(_ -> folder).start().await();
 
     assertThat(report.errors()).isNotEmpty();
     assertThat(folder.resolve(IntervalReader.NAME))
@@ -90,12 +90,7 @@ class ReplayTest {
   void keepsReasonsForLeavingOutOfTheIntervals() throws Exception {
     Scenario leaving = it -> it.leave("from the target");
 
-    new Script()
-        .load(iterations(3).users(3), leaving)
-        .run()
-        .results(runId -> folder)
-        .start()
-        .await();
+    new Script().load(iterations(3).users(3), leaving).run().results(_ -> folder).start().await();
 
     assertThat(folder.resolve(IntervalReader.NAME))
         .content(StandardCharsets.ISO_8859_1)
@@ -108,7 +103,7 @@ class ReplayTest {
     Script script =
         new Script()
             .setUp(
-                parameters -> {
+                _ -> {
                   throw new IllegalStateException("no target");
                 });
     script.run().results(ResultFiles.in(folder)).start().await();

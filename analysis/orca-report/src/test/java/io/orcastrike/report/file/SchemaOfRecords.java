@@ -147,7 +147,7 @@ final class SchemaOfRecords {
   /** Returns the simple name, after that of the outer type if another type has taken it. */
   private String nameOf(Class<?> type) {
     String name = type.getSimpleName();
-    return named.computeIfAbsent(name, free -> type) == type
+    return named.computeIfAbsent(name, _ -> type) == type
         ? name
         : type.getNestHost().getSimpleName() + name;
   }

@@ -77,7 +77,7 @@ final class Benchmark {
     List<Trial> trials = new ArrayList<>(changes.isEmpty() ? allTrials() : trials(changes));
     Collections.shuffle(trials, new Random(seed));
     try (Carrier carrier = Carrier.start();
-        Neighbour neighbour = Neighbour.start(seed);
+        Neighbour _ = Neighbour.start(seed);
         ExecutorService threads = Executors.newFixedThreadPool(parallel)) {
       try {
         Benchmark benchmark = new Benchmark(out, warmUp, duration, carrier, threads);

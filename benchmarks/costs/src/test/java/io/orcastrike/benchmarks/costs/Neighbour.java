@@ -21,7 +21,7 @@ record Neighbour(Thread thread) implements AutoCloseable {
         }
         Thread.sleep(random.nextInt(MAX_MILLIS));
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -46,7 +46,7 @@ record StoreProcess(Process process, String url, Path folder) implements AutoClo
     for (String line = output.readLine(); line != null; line = output.readLine()) {
       Matcher started = STARTED.matcher(line);
       if (started.find()) {
-        Thread.ofPlatform().daemon().start(() -> output.lines().forEach(ignored -> {}));
+        Thread.ofPlatform().daemon().start(() -> output.lines().forEach(_ -> {}));
         return new StoreProcess(process, "http://127.0.0.1:" + started.group(1), folder);
       }
       log.append(line).append('\n');

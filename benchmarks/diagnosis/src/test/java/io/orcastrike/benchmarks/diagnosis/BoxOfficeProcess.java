@@ -57,7 +57,7 @@ record BoxOfficeProcess(Process process, String url, Path folder) implements Aut
     for (String line = output.readLine(); line != null; line = output.readLine()) {
       Matcher started = STARTED.matcher(line);
       if (started.find()) {
-        Thread.ofPlatform().daemon().start(() -> output.lines().forEach(ignored -> {}));
+        Thread.ofPlatform().daemon().start(() -> output.lines().forEach(_ -> {}));
         return new BoxOfficeProcess(process, "http://127.0.0.1:" + started.group(1), folder);
       }
       log.append(line).append('\n');

@@ -37,7 +37,7 @@ record Draw(long seed, Fault fault, Site site, double onset, double share, Set<T
     double onset = random.nextInt(3) / 6.0;
     double share = Math.min(site.traffic(), pick(random, shares(fault)));
     Set<Trait> traits = EnumSet.allOf(Trait.class);
-    traits.removeIf(trait -> random.nextBoolean());
+    traits.removeIf(_ -> random.nextBoolean());
     switch (fault) {
       case MONITOR, REENTRANT_LOCK, DEADLOCK -> traits.remove(Trait.VIRTUAL);
       // Exports would fill the pool themselves.

@@ -123,7 +123,7 @@ final class ReplyPointer {
       if (type != null) {
         visitMessage(DynamicMessage.parseFrom(type, any.getValue()), at);
       }
-    } catch (UsageException | InvalidProtocolBufferException ignored) {
+    } catch (UsageException | InvalidProtocolBufferException _) {
       // The server chooses the type, so a missing field is no mistake. Printing reports bad bytes.
     }
   }

@@ -104,7 +104,7 @@ final class ClientHandler extends Http2ConnectionHandler {
     }
     if (piece != null) {
       ChannelPromise written = ctx.newPromise();
-      written.addListener(done -> state.exchange.sent(piece.length));
+      written.addListener(_ -> state.exchange.sent(piece.length));
       encoder().writeData(ctx, stream.id(), Unpooled.wrappedBuffer(piece), 0, isLast, written);
     }
     flushSoon();

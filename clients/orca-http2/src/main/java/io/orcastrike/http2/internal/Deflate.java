@@ -50,7 +50,7 @@ public final class Deflate {
     try {
       var extension = chosen.size() == 1 ? offer.handshakeExtension(chosen.getFirst()) : null;
       return extension == null ? null : new Deflate(extension, chosen.getFirst().parameters());
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       return null;
     }
   }

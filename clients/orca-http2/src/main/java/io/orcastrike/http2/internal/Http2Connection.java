@@ -67,7 +67,7 @@ final class Http2Connection {
       // What arrived together with the handshake will not cause a read.
       channel.pipeline().fireChannelRead(Unpooled.wrappedBuffer(transport.unread()));
       channel.pipeline().fireChannelReadComplete();
-    } catch (Exception e) { // Netty throws checked exceptions undeclared
+    } catch (Exception _) { // Netty throws checked exceptions undeclared
       abort();
     }
   }
@@ -163,7 +163,7 @@ final class Http2Connection {
     try {
       loop.execute(task);
       return true;
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       return false;
     }
   }

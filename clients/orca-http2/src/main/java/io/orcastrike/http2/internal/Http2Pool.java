@@ -126,7 +126,7 @@ final class Http2Pool implements Connections.Pool {
     claim.dueAt(begin + timeouts.waiting().toNanos());
     try {
       claim.await(() -> claim.granted || closed);
-    } catch (IOException e) {
+    } catch (IOException _) {
       withdraw(claim);
       String what = "waiting for a free HTTP/2 stream to " + connector.origin();
       if (Thread.interrupted()) {

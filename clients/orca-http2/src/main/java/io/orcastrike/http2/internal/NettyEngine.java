@@ -83,7 +83,7 @@ public final class NettyEngine implements Http2Engine {
       for (Thread thread : threads) {
         thread.join(MAX_CLOSE.toMillis());
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt(); // they end by themselves
     }
   }

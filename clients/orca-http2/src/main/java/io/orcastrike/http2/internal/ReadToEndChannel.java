@@ -19,7 +19,7 @@ final class ReadToEndChannel extends NioSocketChannel {
   protected void doWrite(ChannelOutboundBuffer unsent) throws Exception {
     try {
       super.doWrite(unsent);
-    } catch (IOException e) {
+    } catch (IOException _) {
       while (!unsent.isEmpty()) {
         unsent.remove();
       }

@@ -119,7 +119,7 @@ final class TlsHandler extends ChannelDuplexHandler {
       flush(ctx);
       tls.close();
       ctx.flush();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // the close_notify is a courtesy
     }
     ctx.close(promise);

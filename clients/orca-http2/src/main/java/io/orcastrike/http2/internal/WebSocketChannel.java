@@ -103,7 +103,7 @@ public final class WebSocketChannel {
       channel.pipeline().addLast(new TlsHandler(transport.tls()));
     }
     addCodec(channel.pipeline().addLast(new Reads()), deflate, maxMessage);
-    channel.closeFuture().addListener(closed -> transport.release());
+    channel.closeFuture().addListener(_ -> transport.release());
   }
 
   /**
@@ -278,7 +278,7 @@ public final class WebSocketChannel {
                   task.run();
                 }
               });
-    } catch (RejectedExecutionException e) {
+    } catch (RejectedExecutionException _) {
       // the loop has ended, which has closed the channel
     }
   }
@@ -320,7 +320,7 @@ public final class WebSocketChannel {
       channel
           .closeFuture()
           .addListener(
-              closed -> {
+              _ -> {
                 stopTimers();
                 events.onBroken("the server closed the connection without a close frame");
               });
@@ -342,13 +342,13 @@ public final class WebSocketChannel {
       ByteBuf content = ((WebSocketFrame) frame).content();
       try {
         switch (frame) {
-          case TextWebSocketFrame text -> onText(content);
-          case BinaryWebSocketFrame binary ->
+          case TextWebSocketFrame _ -> onText(content);
+          case BinaryWebSocketFrame _ ->
               events.onMessage(ByteBufUtil.getBytes(content), content.readableBytes(), lastRead);
           case CloseWebSocketFrame close ->
               events.onClose(
                   close.statusCode() < 0 ? NO_CODE : close.statusCode(), close.reasonText());
-          case PingWebSocketFrame ping -> {
+          case PingWebSocketFrame _ -> {
             unanswered = ByteBufUtil.getBytes(content);
             answerPing();
           }
@@ -386,15 +386,15 @@ public final class WebSocketChannel {
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable error) {
       String why = describe(error);
       switch (error) {
-        case IOException broken -> events.onBroken(why);
-        case PrematureChannelClosureException cut -> events.onBroken(why);
+        case IOException _ -> events.onBroken(why);
+        case PrematureChannelClosureException _ -> events.onBroken(why);
         case CorruptedWebSocketFrameException corrupt ->
             events.onInvalid(corrupt.closeStatus().code(), why);
-        case TooLongFrameException joined -> events.onInvalid(TOO_BIG, why);
-        case DecompressionException inflated when why.contains("maximum size") ->
+        case TooLongFrameException _ -> events.onInvalid(TOO_BIG, why);
+        case DecompressionException _ when why.contains("maximum size") ->
             events.onInvalid(TOO_BIG, why);
-        case CodecException invalid -> events.onInvalid(PROTOCOL_ERROR, why);
-        case MessageAggregationException invalid -> events.onInvalid(PROTOCOL_ERROR, why);
+        case CodecException _ -> events.onInvalid(PROTOCOL_ERROR, why);
+        case MessageAggregationException _ -> events.onInvalid(PROTOCOL_ERROR, why);
         default -> events.onError(error);
       }
     }

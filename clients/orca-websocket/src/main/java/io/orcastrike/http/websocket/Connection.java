@@ -149,7 +149,7 @@ final class Connection implements WebSocketChannel.Events {
         }
         String why = "the server does not read";
         end(End.timedOut(0, why, "timed out after " + timeout() + " while sending: " + why));
-      } catch (ClosedChannelException e) {
+      } catch (ClosedChannelException _) {
         writeFailed = true; // the end says why
       }
     }
@@ -191,7 +191,7 @@ final class Connection implements WebSocketChannel.Events {
                 listeners.first(beat);
               }
             }
-          } catch (InterruptedException e) {
+          } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
           }
         });
@@ -345,7 +345,7 @@ final class Connection implements WebSocketChannel.Events {
       } else if (!listeners.awaitIdle(deadline)) {
         failListener("closed, but its listeners did not finish within " + timeout(), null);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
       abort();
@@ -374,9 +374,9 @@ final class Connection implements WebSocketChannel.Events {
     try {
       channel.send(message.isText(), message.content(), Duration.ZERO);
       state.recorder().sent();
-    } catch (ClosedChannelException e) {
+    } catch (ClosedChannelException _) {
       writeFailed = true;
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -62,7 +62,7 @@ final class Listeners {
         earlier.add(new Task(taken.size(), () -> () -> listener.accept(content)));
       }
       earlier.reversed().forEach(task -> enqueue(task, true));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (Exception e) {
       connection.listenerFailed(e);

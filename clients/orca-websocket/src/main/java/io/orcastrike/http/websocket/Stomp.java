@@ -323,7 +323,7 @@ public final class Stomp implements Conversation<StompFrame> {
           frame -> id.equals(frame.headers().get("subscription")) && isProbe.test(frame);
       step.repeating(PROBE_INTERVAL);
       after(probe).await(arrived);
-      onMessage(arrived, frame -> {});
+      onMessage(arrived, _ -> {});
       return id;
     }
   }

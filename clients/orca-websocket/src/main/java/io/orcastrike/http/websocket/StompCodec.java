@@ -189,7 +189,7 @@ final class StompCodec {
       if (length >= 0) {
         return length;
       }
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       // reported below
     }
     throw new ProtocolException("invalid content-length: " + declared);

@@ -95,7 +95,7 @@ class BrokenServerTest {
   void joinsFragmentsThatCameWithTheHandshake() throws Exception {
     // "Hel", a ping and "lo", from RFC 6455, section 5.7
     try (Client client = new Client(serve("010348656c" + "890548656c6c6f" + "80026c6f"))) {
-      assertThat(client.open("/").step("x").await(text -> true)).isEqualTo("Hello");
+      assertThat(client.open("/").step("x").await(_ -> true)).isEqualTo("Hello");
     }
   }
 
@@ -128,7 +128,7 @@ class BrokenServerTest {
   void rejectsInvalidFrames(String hex, String error) throws Exception {
     try (Client client = new Client(serve(hex));
         WebSocket socket = client.open("/")) {
-      assertThatThrownBy(() -> socket.step("x").await(text -> true)).hasMessageContaining(error);
+      assertThatThrownBy(() -> socket.step("x").await(_ -> true)).hasMessageContaining(error);
     }
   }
 
@@ -136,7 +136,7 @@ class BrokenServerTest {
   void acceptsAReplacementCharacterThatIsSplitBetweenFrames() throws Exception {
     try (Client client = new Client(serve("0102efbf8001bd" + "880203e8"));
         WebSocket socket = client.open("/")) {
-      assertThat(socket.step("x").await(text -> true)).isEqualTo("\uFFFD");
+      assertThat(socket.step("x").await(_ -> true)).isEqualTo("\uFFFD");
     }
   }
 
@@ -212,10 +212,10 @@ class BrokenServerTest {
               + text("length:3\n\nx\0y\0");
       broker.getOutputStream().write(frames.getBytes(ISO_8859_1));
       Stomp stomp = connect.get();
-      StompFrame frame = stomp.step("x").await(any -> true);
+      StompFrame frame = stomp.step("x").await(_ -> true);
       assertThat(frame.header("a")).hasValue("b:c");
       assertThat(frame.text()).isEqualTo("x\0y");
-      assertThatThrownBy(() -> stomp.step("y").await(any -> true))
+      assertThatThrownBy(() -> stomp.step("y").await(_ -> true))
           .hasMessageContaining("no STOMP heartbeat or message for 300 ms");
     }
   }
@@ -229,8 +229,8 @@ class BrokenServerTest {
     try (Client client = new Client(serve(""))) {
       Stomp stomp = connected(client);
       accepted.getFirst().getOutputStream().write(split.toString().getBytes(ISO_8859_1));
-      assertThat(stomp.step("x").await(any -> true).text()).isEqualTo(body);
-      assertThat(stomp.step("y").await(any -> true).text()).isEqualTo("last");
+      assertThat(stomp.step("x").await(_ -> true).text()).isEqualTo(body);
+      assertThat(stomp.step("y").await(_ -> true).text()).isEqualTo("last");
     }
   }
 
@@ -246,7 +246,7 @@ class BrokenServerTest {
       Stomp stomp = connected(client);
       String sent = text(frame.replace('|', '\n')) + text("more");
       accepted.getFirst().getOutputStream().write(sent.getBytes(ISO_8859_1));
-      assertThatThrownBy(() -> stomp.step("x").await(any -> true)).hasMessageContaining(error);
+      assertThatThrownBy(() -> stomp.step("x").await(_ -> true)).hasMessageContaining(error);
     }
   }
 
@@ -256,7 +256,7 @@ class BrokenServerTest {
     WebSockets.Builder builder = WebSockets.builder().buffer(1, 9).timeout(ofMillis(1_000));
     try (Client client = new Client(serve(""), builder)) {
       WebSocket socket = client.open("/");
-      socket.onText(any -> true, text -> new CountDownLatch(1).await());
+      socket.onText(_ -> true, _ -> new CountDownLatch(1).await());
       FutureTask<?> close =
           new FutureTask<>(
               () ->
@@ -276,7 +276,7 @@ class BrokenServerTest {
     try (Client client = new Client(serve(""), builder)) {
       WebSocket socket = client.open("/");
       Semaphore turns = new Semaphore(0);
-      socket.onText(any -> true, text -> turns.acquire());
+      socket.onText(_ -> true, _ -> turns.acquire());
       accepted.getFirst().getOutputStream().write(HexFormat.of().parseHex("810161"));
       until(socket.connection().listeners::isPaused);
       FutureTask<?> close =
@@ -302,8 +302,8 @@ class BrokenServerTest {
     try (Client client = new Client(serve(""))) {
       WebSocket socket = client.open("/");
       socket.onText(
-          any -> true,
-          text -> {
+          _ -> true,
+          _ -> {
             while (!socket.connection().isEnded()) {
               Thread.yield();
             }
@@ -505,10 +505,10 @@ class BrokenServerTest {
     try (Client client = new Client(serve("8106" + token + "88080fa1" + token))) {
       WebSocket socket = client.sockets.open(client.user.request().bearer("hush-7"), "/");
 
-      assertThat(socket.step("echo").await(text -> true)).isEqualTo("hush-7");
+      assertThat(socket.step("echo").await(_ -> true)).isEqualTo("hush-7");
       assertThatThrownBy(() -> socket.parse("[\"hush-7\"]").json("/id", int.class))
           .hasMessageEndingWith("[\"***\"]");
-      assertThatThrownBy(() -> socket.step("more").await(text -> true))
+      assertThatThrownBy(() -> socket.step("more").await(_ -> true))
           .hasMessageContaining("code 4001: ***");
       assertThat(client.transcript()).noneMatch(text -> text.contains("hush"));
     }
@@ -523,7 +523,7 @@ class BrokenServerTest {
       }
       socket.connection().onClose(4001, "neither hush-10 nor hush-30");
 
-      assertThatThrownBy(() -> socket.step("more").await(text -> true))
+      assertThatThrownBy(() -> socket.step("more").await(_ -> true))
           .hasMessageContaining("code 4001: neither *** nor ***");
     }
   }

@@ -56,7 +56,7 @@ final class Client implements AutoCloseable {
   /** Waits until a socket has ended, without telling the test why. */
   static void awaitEnd(WebSocket socket) throws Exception {
     try (var cursor = socket.connection().state.buffer().cursor()) {
-      cursor.take(message -> false, System.nanoTime() + ofSeconds(30).toNanos());
+      cursor.take(_ -> false, System.nanoTime() + ofSeconds(30).toNanos());
     }
   }
 

@@ -68,7 +68,7 @@ class HeartbeatTest {
     WebSocket socket = client.open("/chat");
     socket.sendEvery(ofMillis(100), new byte[] {7});
 
-    assertThat(socket.step("echo").awaitBinary(any -> true)).containsExactly(7);
+    assertThat(socket.step("echo").awaitBinary(_ -> true)).containsExactly(7);
   }
 
   @Test

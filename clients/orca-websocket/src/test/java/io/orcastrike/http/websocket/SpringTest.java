@@ -101,13 +101,13 @@ class SpringTest {
       StompFrame frame =
           bob.step("news")
               .after(() -> ann.send("/topic/a", "Köln\0", "a:b", "c:\\d\r\n"))
-              .await(any -> true);
+              .await(_ -> true);
       assertThat(frame.text()).isEqualTo("Köln\0");
       assertThat(frame.destination()).isEqualTo("/topic/a");
       assertThat(frame.header("a:b")).hasValue("c:\\d\r\n");
       byte[] bytes = {0, -1, 10};
       bob.send("/topic/a", bytes, "content-type", "application/octet-stream");
-      assertThat(bob.step("bytes").await(any -> true).body()).isEqualTo(bytes);
+      assertThat(bob.step("bytes").await(_ -> true).body()).isEqualTo(bytes);
       assertThat(client.transcript()).noneMatch(text -> text.contains("s3cret"));
     }
   }
@@ -156,7 +156,7 @@ class SpringTest {
         Stomp stomp = Stomp.connect(client.open("/stomp"), "heart-beat", "700,700")) {
       subscribe(stomp, "/topic/b");
       // Either side gives up after three intervals.
-      assertThatThrownBy(() -> stomp.step("idle").timeout(ofSeconds(3)).await(any -> true))
+      assertThatThrownBy(() -> stomp.step("idle").timeout(ofSeconds(3)).await(_ -> true))
           .isInstanceOf(TimeoutException.class);
       stomp.step("alive").request("/topic/b", "x", frame -> frame.text().equals("x"));
     }
@@ -171,7 +171,7 @@ class SpringTest {
                   stomp
                       .step("x")
                       .after(() -> stomp.socket().send("NONSENSE\n\n\0"))
-                      .await(any -> true))
+                      .await(_ -> true))
           .isInstanceOf(WebSocketException.class)
           .hasMessageContainingAll("STOMP ERROR", "NONSENSE");
     }
@@ -183,7 +183,7 @@ class SpringTest {
             new Client(url, WebSockets.builder().subprotocols("graphql-transport-ws"));
         WebSocket socket = client.open("/graphql")) {
       socket.onText(
-          text -> text.contains("\"type\":\"ping\""), ping -> socket.send("{\"type\":\"pong\"}"));
+          text -> text.contains("\"type\":\"ping\""), _ -> socket.send("{\"type\":\"pong\"}"));
       socket
           .step("init")
           .request("{\"type\":\"connection_init\"}", text -> text.contains("connection_ack"));
@@ -254,8 +254,7 @@ class SpringTest {
               .configureRuntimeWiring(
                   wiring ->
                       wiring.type(
-                          "Subscription",
-                          type -> type.dataFetcher("price", any -> Flux.just(7, 8))))
+                          "Subscription", type -> type.dataFetcher("price", _ -> Flux.just(7, 8))))
               .build();
       GraphQlWebSocketHandler handler =
           new GraphQlWebSocketHandler(

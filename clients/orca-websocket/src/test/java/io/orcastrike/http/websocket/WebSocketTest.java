@@ -57,8 +57,8 @@ class WebSocketTest {
         WebSocket chat = client.open("/chat")) {
       chat.step("last").request("three", "a2"::equals);
       assertThat(chat.step("a").await(text -> text.startsWith("a"))).isEqualTo("a1");
-      assertThat(chat.step("early").await(text -> true)).isEqualTo("welcome");
-      assertThat(chat.step("rest").await(text -> true)).isEqualTo("b");
+      assertThat(chat.step("early").await(_ -> true)).isEqualTo("welcome");
+      assertThat(chat.step("rest").await(_ -> true)).isEqualTo("b");
       assertThat(client.took("early").isNegative()).isFalse();
       assertThat(client.iteration.steps())
           .containsExactly("open /chat", "last", "a", "early", "rest");
@@ -75,14 +75,12 @@ class WebSocketTest {
       AtomicInteger logins = new AtomicInteger();
       AccessToken token =
           client.http.token(
-              "own",
-              (user, refresh) ->
-                  Grant.of("token-" + logins.incrementAndGet(), Duration.ofHours(1)));
+              "own", (_, _) -> Grant.of("token-" + logins.incrementAndGet(), Duration.ofHours(1)));
 
       try (WebSocket chat =
           client.sockets.open(
               client.http.user(client.iteration).step("open").bearer(token), "/chat")) {
-        assertThat(chat.step("early").await(text -> true)).isEqualTo("welcome");
+        assertThat(chat.step("early").await(_ -> true)).isEqualTo("welcome");
       }
       assertThat(client.iteration.failedSteps()).containsExactly("open");
     }
@@ -101,7 +99,7 @@ class WebSocketTest {
       Plan plan =
           Plan.named("chat").load("one", LoadProfile.iterations(1)).scenario("talk", body).build();
 
-      assertThat(DebugRun.of(Orca.test(() -> parameters -> plan)).warnings())
+      assertThat(DebugRun.of(Orca.test(() -> _ -> plan)).warnings())
           .singleElement()
           .asString()
           .startsWith(
@@ -180,7 +178,7 @@ class WebSocketTest {
         chat.send(bytes);
       }
       for (int i = 0; i < 6; i++) {
-        assertThat(ByteBuffer.wrap(chat.step("echo").awaitBinary(any -> true)))
+        assertThat(ByteBuffer.wrap(chat.step("echo").awaitBinary(_ -> true)))
             .isEqualTo(ByteBuffer.wrap(bytes));
       }
       String text = "Köln €".repeat(30_000);
@@ -197,8 +195,8 @@ class WebSocketTest {
     WebSockets.Builder builder = WebSockets.builder().maxMessage(100_000);
     try (Client client = new Client(server.url(), compressed ? builder.compression() : builder);
         WebSocket chat = client.open("/chat")) {
-      chat.step("fits").request(new byte[90_000], any -> true);
-      assertThatThrownBy(() -> chat.step("big").request(new byte[1 << 20], any -> true))
+      chat.step("fits").request(new byte[90_000], _ -> true);
+      assertThatThrownBy(() -> chat.step("big").request(new byte[1 << 20], _ -> true))
           .hasMessageContaining("exceeds 100,000 bytes; raise maxMessage");
     }
   }
@@ -212,9 +210,9 @@ class WebSocketTest {
 
       assertThatThrownBy(() -> chat.step("old").timeout(ofMillis(20)).await("a1"::equals))
           .hasMessageContaining("dropped messages that might have matched; raise buffer(...)");
-      assertThat(chat.step("kept").await(any -> true)).isEqualTo("b");
+      assertThat(chat.step("kept").await(_ -> true)).isEqualTo("b");
       assertThatThrownBy(
-              () -> chat.step("unanswered").timeout(ofMillis(20)).request("ping", any -> false))
+              () -> chat.step("unanswered").timeout(ofMillis(20)).request("ping", _ -> false))
           .hasMessageEndingWith("no buffered message matched in time");
       chat.close();
       assertThat(client.iteration.lostConnections()).isEmpty();
@@ -292,7 +290,7 @@ class WebSocketTest {
       try (WebSocket chat = client.open("/chat")) {
         chat.step("early").await("welcome"::equals);
         chat.onText(
-            text -> Thread.currentThread().isVirtual() && released.await(30, TimeUnit.SECONDS),
+            _ -> Thread.currentThread().isVirtual() && released.await(30, TimeUnit.SECONDS),
             heard::add);
         for (String each : sent) {
           chat.send(each);
@@ -323,7 +321,7 @@ class WebSocketTest {
       WebSocket chat = client.open("/chat");
       chat.send("fail");
       Client.awaitEnd(chat);
-      chat.onText(any -> true, Integer::parseInt);
+      chat.onText(_ -> true, Integer::parseInt);
       assertThatThrownBy(chat::close).hasMessageContainingAll("a listener failed", "welcome");
       assertThat(client.iteration.endedConnections()).containsExactly("close code 4001");
     }
@@ -335,7 +333,7 @@ class WebSocketTest {
   void messageThatIsNotJsonMatchesNoJsonCondition() throws Exception {
     try (Client client = new Client(server.url());
         WebSocket chat = client.open("/chat")) {
-      chat.onText(text -> chat.parse(text).json("/joined").isPresent(), text -> {});
+      chat.onText(text -> chat.parse(text).json("/joined").isPresent(), _ -> {});
       String signalR = "{\"id\":7}\u001e";
       for (String text : List.of("", "42[1]", signalR, "{\"id\":\"x\"}")) {
         chat.send(text);
@@ -345,7 +343,7 @@ class WebSocketTest {
           .isEqualTo(signalR);
       assertThatThrownBy(() -> chat.step("b").awaitJson(each -> each.json("/id", int.class) == 7))
           .hasMessageContaining("cannot read JSON as int");
-      assertThat(chat.step("skipped").await(text -> true)).isEqualTo("welcome");
+      assertThat(chat.step("skipped").await(_ -> true)).isEqualTo("welcome");
     }
   }
 
@@ -360,7 +358,7 @@ class WebSocketTest {
       assertThat(reply.json(Order.class)).isEqualTo(order);
 
       chat.sendJson(new Order(8, List.of()));
-      assertThat(chat.step("echo").await(text -> true)).isEqualTo("{\"id\":8,\"items\":[]}");
+      assertThat(chat.step("echo").await(_ -> true)).isEqualTo("{\"id\":8,\"items\":[]}");
     }
   }
 
@@ -396,7 +394,7 @@ class WebSocketTest {
   void showsTheFirstBytesOfBinaryMessage() throws Exception {
     try (Client client = new Client(server.url());
         WebSocket chat = client.open("/chat")) {
-      chat.step("echo").request(new byte[] {8, -1, 'o', 'k'}, any -> true);
+      chat.step("echo").request(new byte[] {8, -1, 'o', 'k'}, _ -> true);
       assertThat(client.transcript().getLast()).endsWith("(4 bytes of binary data) %08%FFok");
     }
   }
@@ -424,7 +422,7 @@ class WebSocketTest {
       WebSocket chat = client.open("/chat");
       CountDownLatch waiting = new CountDownLatch(1);
       FutureTask<String> wait =
-          new FutureTask<>(() -> chat.step("never").after(waiting::countDown).await(text -> false));
+          new FutureTask<>(() -> chat.step("never").after(waiting::countDown).await(_ -> false));
       Thread user = Thread.startVirtualThread(wait);
       waiting.await();
       if (interrupts) {

@@ -84,7 +84,7 @@ class RepliesTest {
     Plan plan =
         Plan.named("orders").load("one", LoadProfile.iterations(1)).scenario("buy", body).build();
 
-    RunReport report = Orca.test(() -> parameters -> plan).maxLag(LONG).start().await();
+    RunReport report = Orca.test(() -> _ -> plan).maxLag(LONG).start().await();
 
     Duration untilDelivery = Duration.ofNanos(total.get()).minus(after.dividedBy(2));
     OrcaAssertions.assertThat(report).step("order").max().isBetween(before, untilDelivery);
@@ -188,7 +188,7 @@ class RepliesTest {
     Plan plan =
         Plan.named("orders").load("one", LoadProfile.iterations(1)).scenario("buy", body).build();
 
-    RunReport report = Orca.test(() -> parameters -> plan).maxLag(LONG).start().await();
+    RunReport report = Orca.test(() -> _ -> plan).maxLag(LONG).start().await();
 
     assertThat(report.measured().count()).isEqualTo(1);
     assertThat(report.measured().step("order").timeouts()).isEqualTo(1);
@@ -444,7 +444,7 @@ class RepliesTest {
               : racing.step(own, "order").timeout(timeout).awaitReplyTo(send);
       assertThat(reply).isEqualTo(key);
       return true;
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       return false;
     }
   }

@@ -23,7 +23,7 @@ class MessageBufferTest {
     AtomicInteger tested = new AtomicInteger();
     try (MessageBuffer<Integer>.Cursor cursor = buffer.cursor()) {
       FutureTask<Boolean> burst = burst();
-      assertThat(cursor.take(each -> tested.incrementAndGet() == BURST, deadline).content())
+      assertThat(cursor.take(_ -> tested.incrementAndGet() == BURST, deadline).content())
           .isEqualTo(BURST - 1);
       burst.get();
     }
@@ -46,7 +46,7 @@ class MessageBufferTest {
     buffer.offer(message(1));
     try (MessageBuffer<Integer>.Cursor cursor = buffer.cursor()) {
       cursor.take(
-          each -> CompletableFuture.supplyAsync(() -> buffer.offer(message(2))).get(), deadline);
+          _ -> CompletableFuture.supplyAsync(() -> buffer.offer(message(2))).get(), deadline);
     }
     assertThat(buffer.oldest(deadline, true).content()).isEqualTo(2);
   }

@@ -97,7 +97,7 @@ final class EventLog implements IterationListener {
   public synchronized void stepEnded(
       String name, long took, @Nullable Throwable failure, OpenStep step) {
     PendingStep pending = Objects.requireNonNull(current());
-    open.compute(Thread.currentThread(), (thread, ended) -> pending.around);
+    open.compute(Thread.currentThread(), (_, _) -> pending.around);
     Trigger trigger = step.trigger();
     boolean counts = failure == null || trigger == null || !trigger.hasFailed();
     if (pending.around != null) {

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StandaloneIteration implements AutoCloseable {
   private static final Plan NO_PLAN =
-      Plan.named("none").load("none", LoadProfile.iterations(1)).scenario("none", it -> {}).build();
+      Plan.named("none").load("none", LoadProfile.iterations(1)).scenario("none", _ -> {}).build();
 
   private final Clock clock = Clock.system();
   private final EventLog log = new EventLog();

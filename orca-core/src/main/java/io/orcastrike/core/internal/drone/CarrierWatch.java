@@ -70,7 +70,7 @@ final class CarrierWatch {
     try {
       return NextSteps.LOOPBACK.contains(target.host())
           && Listeners.on(target.port()).contains(ProcessHandle.current().pid());
-    } catch (IOException | UncheckedIOException e) {
+    } catch (IOException | UncheckedIOException _) {
       return false; // the system does not tell
     }
   }

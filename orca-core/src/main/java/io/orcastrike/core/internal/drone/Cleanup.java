@@ -183,7 +183,7 @@ public final class Cleanup {
             });
     try {
       closing.get(limitForAll.toNanos(), TimeUnit.NANOSECONDS);
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       warnings.add(
           "resources were not closed within %s; closing continues in the background"
               .formatted(Formats.duration(limitForAll)));

@@ -59,7 +59,7 @@ public final class CpuLimit {
   private static String text(Path file) {
     try {
       return Files.readString(file).strip();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return ""; // not Linux, or not this version
     }
   }

@@ -124,7 +124,7 @@ public final class Drone implements Runnable, AutoCloseable {
       if (abortReason == null) {
         perform(machine.exit(now()));
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException | Error e) {
       unfit = true;
@@ -489,7 +489,7 @@ public final class Drone implements Runnable, AutoCloseable {
       runs++; // it may still open the test
       try {
         preparation.giveUp();
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
     }
@@ -500,7 +500,7 @@ public final class Drone implements Runnable, AutoCloseable {
     if (latest != null) {
       try {
         latest.join();
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
     }
@@ -510,7 +510,7 @@ public final class Drone implements Runnable, AutoCloseable {
     try {
       test.cleanUp()
           .forEach(text -> LOG.warn("drone {}, run {}: {}", settings.name(), runId, text));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

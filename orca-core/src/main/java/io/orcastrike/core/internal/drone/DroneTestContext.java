@@ -277,7 +277,7 @@ public final class DroneTestContext implements DroneContext, ClientContext {
   public synchronized void reportSetup(String name, String value) {
     if (!setup.getOrDefault(name, Set.of()).contains(value)) {
       reserve(name, name.length() + value.length());
-      setup.computeIfAbsent(name, first -> new TreeSet<>()).add(value);
+      setup.computeIfAbsent(name, _ -> new TreeSet<>()).add(value);
     }
   }
 

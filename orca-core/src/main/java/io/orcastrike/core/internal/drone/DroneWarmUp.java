@@ -83,7 +83,7 @@ public final class DroneWarmUp {
       Duration left = length(plan).minus(Duration.ofNanos(warmedNanos.get()));
       if (left.isPositive()) {
         warmedNanos.addAndGet(left.toNanos());
-        runWithinLimit(runner -> EngineWarmUp.run(left, clock, DroneWarmUp::roundTrip));
+        runWithinLimit(_ -> EngineWarmUp.run(left, clock, DroneWarmUp::roundTrip));
       }
     } finally {
       lock.unlock();

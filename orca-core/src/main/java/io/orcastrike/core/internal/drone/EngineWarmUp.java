@@ -90,7 +90,7 @@ public final class EngineWarmUp {
     run(
         Plan.named("warm-up").load("once", iterations(1)).scenario("visit", body),
         Clock.system(),
-        snapshot -> {});
+        _ -> {});
   }
 
   /**

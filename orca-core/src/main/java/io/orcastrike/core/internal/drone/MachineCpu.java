@@ -67,7 +67,7 @@ final class MachineCpu {
       return ticks.length < COLUMNS
           ? Optional.empty()
           : Optional.of(new Ticks(ticks[IDLE] + ticks[WAITING_FOR_IO], Arrays.stream(ticks).sum()));
-    } catch (IOException | UncheckedIOException | NumberFormatException e) {
+    } catch (IOException | UncheckedIOException | NumberFormatException _) {
       return Optional.empty(); // a sandbox may hide the figures
     }
   }

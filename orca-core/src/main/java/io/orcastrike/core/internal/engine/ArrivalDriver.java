@@ -120,7 +120,7 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
         run.clock().sleepUntil(due);
       }
       return true;
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       return false;
     }
   }
@@ -184,7 +184,7 @@ public final class ArrivalDriver implements WorkloadDriver, Runnable {
         if (slots.tryAcquire(10, TimeUnit.MILLISECONDS)) {
           return true;
         }
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         return false; // stopped
       }
     }

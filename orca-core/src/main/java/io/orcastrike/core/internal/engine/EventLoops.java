@@ -68,7 +68,7 @@ public final class EventLoops {
       try {
         each.next().execute(task);
         accepted++;
-      } catch (RuntimeException e) { // closed
+      } catch (RuntimeException _) { // closed
         each.remove();
       }
     }

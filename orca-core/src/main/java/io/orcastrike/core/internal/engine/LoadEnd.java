@@ -22,7 +22,7 @@ final class LoadEnd {
   synchronized CompletionStage<?> of(long user) {
     return over || user >= active
         ? CompletableFuture.completedStage(true)
-        : waiting.computeIfAbsent(user, key -> new CompletableFuture<>()).minimalCompletionStage();
+        : waiting.computeIfAbsent(user, _ -> new CompletableFuture<>()).minimalCompletionStage();
   }
 
   /** Forgets a user whose iteration has ended. */

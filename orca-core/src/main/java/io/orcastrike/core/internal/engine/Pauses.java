@@ -113,7 +113,7 @@ final class Pauses {
       }
       try {
         clock.sleepUntil(now + untilNext(now));
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         // the last pause was interrupted, so this thread ends unless another has begun
       }
     }
@@ -128,7 +128,7 @@ final class Pauses {
         takeDue(clock.nanos(), due);
         due.forEach(LockSupport::unpark);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt(); // the waker goes on
     }
   }

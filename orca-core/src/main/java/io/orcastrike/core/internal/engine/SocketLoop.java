@@ -57,7 +57,7 @@ final class SocketLoop implements Executor, AutoCloseable {
           task.run();
         }
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // the next write fails too, and its sender stops using this loop
     }
   }

@@ -108,7 +108,7 @@ final class TimerProbe implements Runnable {
         LockSupport.unpark(thread);
         due = now + EVERY - (now - from) % EVERY;
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       // stop() wakes this thread, which ends here
       Thread.currentThread().interrupt();
     }
@@ -119,7 +119,7 @@ final class TimerProbe implements Runnable {
     try (SocketLoop sockets = SocketLoop.start()) {
       loops.add(sockets);
       measure();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // Out of open files: timers still show most delays. After stop(), this returns at once.
       measure();
     }
@@ -140,7 +140,7 @@ final class TimerProbe implements Runnable {
         loops.roundTrip(clock);
         recordWakeUp();
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       // stop() wakes this thread, which ends here
       Thread.currentThread().interrupt();
     }

@@ -128,7 +128,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
         long unchanged = Math.min(curve.nextChange(elapsed) - elapsed, nextPoll - now);
         now = Math.max(now + Math.max(TICK, unchanged), run.clock().nanos());
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       // stop() wakes this thread
     } catch (RuntimeException | Error e) {
       failure = e;
@@ -287,7 +287,7 @@ final class UserDriver implements WorkloadDriver, Runnable {
         if (goesOn(slot, run.clock().nanos())) { // a wake-up may just have been missed
           sleep(slot, now, turn);
         }
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         // woken to leave
       } finally {
         slot.endWait();

@@ -29,7 +29,7 @@ final class WindowsTimer {
   private static void sleep() {
     try {
       Thread.sleep(Integer.MAX_VALUE);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -50,7 +50,7 @@ final class DroneKeeper implements AutoCloseable {
         inbox.read(machine, Leader.TICK, this::perform, () -> {});
         perform(machine.tick(now.get()));
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) { // its message may quote a secret
       LOG.warn("the leader failed to hold its drones: {}", e.getClass().getName());

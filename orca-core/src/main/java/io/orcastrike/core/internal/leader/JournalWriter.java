@@ -285,8 +285,8 @@ public class JournalWriter implements AutoCloseable {
   @Override
   public void close() {
     // Closes both files, even if one fails.
-    try (JournalFile first = journal;
-        JournalFile second = intervals) {
+    try (JournalFile _ = journal;
+        JournalFile _ = intervals) {
       sync();
     } catch (IOException e) { // a network drive may report a failed write only now
       LOG.warn("cannot close the run's journal or intervals: {}", e.toString());

@@ -467,7 +467,7 @@ public final class Leader {
     boolean goesOn = !reports.isEnding() && !control.hasEnding();
     Disruptor disruptions = disruptor.orElseThrow();
     long toNext = disruptions.nanosToNext();
-    disruptions.poll(goesOn && !running.isOver()).filter(any -> goesOn).ifPresent(control::endLoad);
+    disruptions.poll(goesOn && !running.isOver()).filter(_ -> goesOn).ifPresent(control::endLoad);
     if (clock.nanos() >= progressAt) {
       progressAt = clock.nanos() + Math.min(SECOND, toNext); // the leader sleeps until then
       takeFromProbes(running);
@@ -491,7 +491,7 @@ public final class Leader {
   private void checkLag(RunningLoad running, LeaderInbox inbox) {
     boolean hasWarned = running.lagWarning().isPresent();
     running.updateLag(now(), inbox.idleNanos());
-    running.lagWarning().filter(text -> !hasWarned).ifPresent(LOG::warn);
+    running.lagWarning().filter(_ -> !hasWarned).ifPresent(LOG::warn);
   }
 
   private void takeFromProbes(RunningLoad running) {

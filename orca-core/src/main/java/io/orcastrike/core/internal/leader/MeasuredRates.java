@@ -42,7 +42,7 @@ final class MeasuredRates {
         .workloadStarts(byName(each -> each.workload().startsLater(), each -> each.start() / 1e9))
         .workloadUsers(byName(each -> each.users() > 0, periods::meanTarget))
         .workloadArrivals(byName(Schedule::hasArrivals, periods::meanTarget))
-        .workloadScenarios(byName(each -> true, MeasuredRates::shares))
+        .workloadScenarios(byName(_ -> true, MeasuredRates::shares))
         .plannedPerSecond(perSecond(run::planned))
         .startedPerSecond(perSecond(each -> (double) run.totals(each).started()))
         .build();

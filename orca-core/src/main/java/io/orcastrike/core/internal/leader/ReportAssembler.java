@@ -267,7 +267,7 @@ final class ReportAssembler {
     Map<Integer, Double> busy = new HashMap<>();
     load.finalReports().forEach((i, last) -> last.machineBusy().ifPresent(it -> busy.put(i, it)));
     Optional<String> only =
-        busy.keySet().stream().findAny().filter(any -> busy.size() == 1).map(load.names()::get);
+        busy.keySet().stream().findAny().filter(_ -> busy.size() == 1).map(load.names()::get);
     if (!busy.isEmpty()) {
       warnings.add(new Fault.MachineBusy(Collections.max(busy.values()), only));
     }
@@ -349,7 +349,7 @@ final class ReportAssembler {
     for (int i = 0; i < load.team().size(); i++) {
       Message.FinalReport last = load.finalReports().get(i);
       if (last != null && !last.failure().isEmpty() && !lost.contains(i)) {
-        stopped.computeIfAbsent(last.failure(), why -> new ArrayList<>()).add(load.names().get(i));
+        stopped.computeIfAbsent(last.failure(), _ -> new ArrayList<>()).add(load.names().get(i));
       }
     }
     stopped.forEach(

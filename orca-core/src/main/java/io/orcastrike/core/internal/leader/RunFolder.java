@@ -41,7 +41,7 @@ public record RunFolder(Optional<Path> path) implements AutoCloseable {
   private static void delete(Path file) {
     try {
       Files.deleteIfExists(file);
-    } catch (DirectoryNotEmptyException e) {
+    } catch (DirectoryNotEmptyException _) {
       // The result is unsaved, or the files are not Orca's.
     } catch (IOException e) {
       LOG.warn("cannot delete {}: {}", file, e.toString());

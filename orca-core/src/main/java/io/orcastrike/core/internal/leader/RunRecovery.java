@@ -103,9 +103,9 @@ public final class RunRecovery implements AutoCloseable {
   static boolean isNeeded(Path folder) {
     try (var _ = of(folder)) {
       return true;
-    } catch (NoSuchFileException | EOFException | FileAlreadyExistsException e) {
+    } catch (NoSuchFileException | EOFException | FileAlreadyExistsException _) {
       return false;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return true; // another version of Orca may be able to read it
     }
   }
@@ -164,7 +164,7 @@ public final class RunRecovery implements AutoCloseable {
         "recovered from the journal: the leader died, or could not save the whole result";
     reports.ending(StopReason.cutShort(reason));
     if (load.isPresent()) {
-      reports.verified(load.get().verify(started.run(), clock, true, () -> true, left -> {}));
+      reports.verified(load.get().verify(started.run(), clock, true, () -> true, _ -> {}));
     }
     return reports.build(load);
   }

@@ -261,7 +261,7 @@ public final class RunResults {
         .isLeaderBehind(isLeaderBehind)
         .isWarmingUp(
             state == Progress.State.RUNNING && elapsed.toSeconds() < plan.get().measuredFrom())
-        .iterationTotals(aggregation.whole().totals(workload -> true, true))
+        .iterationTotals(aggregation.whole().totals(_ -> true, true))
         .rates(new MeasuredRates(run).rates())
         .measured(run.measured())
         .recent(aggregation.recent())
@@ -413,7 +413,7 @@ public final class RunResults {
 
   private LoadPeriods periods(RunAggregator of, RunPlan seen) {
     Map<String, Double> stopped = new HashMap<>();
-    return new LoadPeriods(seen, name -> stopped.computeIfAbsent(name, any -> stopped(of, name)));
+    return new LoadPeriods(seen, name -> stopped.computeIfAbsent(name, _ -> stopped(of, name)));
   }
 
   /** Returns the second at which the last drone stopped a workload, or else the present one. */

@@ -40,7 +40,7 @@ final class SinkRunner {
   private final CountDownLatch reported = new CountDownLatch(1);
   private final Thread thread;
   private boolean begun;
-  private TimeLimit.Wait expected = max -> true;
+  private TimeLimit.Wait expected = _ -> true;
   private long expectedSince;
   private volatile boolean ended;
   private volatile boolean missed;
@@ -195,7 +195,7 @@ final class SinkRunner {
           last = call.last;
         }
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
       close(between);
@@ -207,7 +207,7 @@ final class SinkRunner {
   private void close(AutoCloseable closed) {
     try {
       call(new Call("close", true, closed::close));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

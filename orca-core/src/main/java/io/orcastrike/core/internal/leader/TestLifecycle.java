@@ -156,7 +156,7 @@ public final class TestLifecycle {
       return test.getMethod("setUp", Parameters.class).getDeclaringClass() != LoadTest.class
           || test.getMethod("tearDown", Parameters.class, Map.class).getDeclaringClass()
               != LoadTest.class;
-    } catch (NoSuchMethodException | LinkageError e) {
+    } catch (NoSuchMethodException | LinkageError _) {
       return true; // another of its methods may name a class that is missing
     }
   }

@@ -22,7 +22,7 @@ record IdSeries(String start, boolean isUuid) {
     try {
       long counter = Long.parseLong(id, start.length(), id.length(), isUuid ? 16 : 10);
       return id(counter).equals(id) ? counter : -1;
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       return -1;
     }
   }

@@ -38,8 +38,7 @@ final class JsonRows {
 
   private JsonRows(FileText text) {
     this.text = text;
-    this.rows =
-        new FileRows(text, (begin, next, place) -> parse(begin, in -> row(in, begin, place)));
+    this.rows = new FileRows(text, (begin, _, place) -> parse(begin, in -> row(in, begin, place)));
   }
 
   /**
@@ -171,7 +170,7 @@ final class JsonRows {
         fields.put(name, text.part(base + begin, base + offset(in.skipChildren()) + 1));
       }
     }
-    return Inspection.row(fields, jsonFields, place, field -> "");
+    return Inspection.row(fields, jsonFields, place, _ -> "");
   }
 
   /** Returns where the current token begins, counted from where the parser began. */

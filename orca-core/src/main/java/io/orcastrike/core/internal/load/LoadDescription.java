@@ -50,7 +50,7 @@ public final class LoadDescription {
         switch (schedule.profile()) {
           case Users users -> users.stages();
           case ArrivalRate rate -> rate.stages();
-          case Iterations fixed -> List.of();
+          case Iterations _ -> List.of();
         };
     DoubleStream.Builder edges =
         DoubleStream.builder().add(schedule.warmUpEnd() / 1e9).add(schedule.end() / 1e9);
@@ -84,7 +84,7 @@ public final class LoadDescription {
               timed(schedule, users.start(), users.stages())
                   + users.pause().map(LoadDescription::pausing).orElse("");
           case ArrivalRate rate -> timed(schedule, rate.start().perSecond(), rate.stages());
-          case Iterations fixed ->
+          case Iterations _ ->
               "%s by %s"
                   .formatted(
                       Formats.plural(schedule.planned().orElseThrow(), "iteration"),

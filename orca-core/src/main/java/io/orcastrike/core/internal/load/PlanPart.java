@@ -198,7 +198,7 @@ public final class PlanPart {
           whole.thresholds().stream()
               .filter(it -> it.equals(threshold) || recovery.equals(Optional.of(it.metric())))
               .toList());
-    } catch (InvalidPlanException e) {
+    } catch (InvalidPlanException _) {
       return false; // it names a workload, a scenario or a time that the part does not have
     }
     return !needsOmittedLoad && !missesItsPeriod;

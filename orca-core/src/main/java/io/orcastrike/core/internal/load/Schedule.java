@@ -285,8 +285,8 @@ public final class Schedule {
     // One that waits may start sooner than estimated, and then gets further.
     return switch (waits() ? workload.profile() : profile) {
       case ArrivalRate rate -> Stream.of(RateCurve.of(rate, scale));
-      case Users users -> Stream.empty();
-      case Iterations iterations -> Stream.empty();
+      case Users _ -> Stream.empty();
+      case Iterations _ -> Stream.empty();
     };
   }
 
@@ -407,8 +407,8 @@ public final class Schedule {
 
   private long numbersOfProfile() {
     return switch (profile) {
-      case ArrivalRate rate -> arrivals().total();
-      case Users users -> UNBOUNDED;
+      case ArrivalRate _ -> arrivals().total();
+      case Users _ -> UNBOUNDED;
       case Iterations iterations -> Math.max(1, Math.round(iterations.total() * scale));
     };
   }

@@ -107,7 +107,7 @@ public record SteadyLoad(double amount, Duration settle, Duration journey, Durat
               .mapToDouble(Stage::target)
               .reduce(rate.start().perSecond(), Math::max);
       case Users users -> users.maxUsers();
-      case Iterations iterations -> 0;
+      case Iterations _ -> 0;
     };
   }
 

@@ -39,7 +39,7 @@ record TooFewRows(Schedule schedule, ScenarioMix mix, Feeders feeders, int share
   private String taken(Feeder<?> feeder) {
     int rows = feeders.size(feeder);
     return switch (schedule.profile()) {
-      case ArrivalRate rate ->
+      case ArrivalRate _ ->
           String.format(
               Locale.ROOT,
               "%,d rows of %s: its %,d rows last %s of %s",
@@ -48,14 +48,14 @@ record TooFewRows(Schedule schedule, ScenarioMix mix, Feeders feeders, int share
               rows,
               time(schedule.arrivals().dueNanos(feeders.numbers(feeder, mix)) - schedule.start()),
               time(schedule.duration().toNanos()));
-      case Iterations iterations ->
+      case Iterations _ ->
           String.format(
               Locale.ROOT,
               "%,d rows of %s, which has %,d",
               mix.ordinal(schedule.numbers(), feeder),
               feeder,
               rows);
-      case Users users ->
+      case Users _ ->
           String.format(
               Locale.ROOT,
               "more rows of %s: its %,d rows %sran out in less than %s",

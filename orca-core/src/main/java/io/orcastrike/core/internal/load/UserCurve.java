@@ -33,7 +33,7 @@ public final class UserCurve {
   /** Returns the users of a profile; empty for an arrival rate. */
   static Optional<UserCurve> of(LoadProfile profile, double scale) {
     return switch (profile) {
-      case ArrivalRate rate -> Optional.empty();
+      case ArrivalRate _ -> Optional.empty();
       case Users users -> Optional.of(new UserCurve(users, scale));
       case Iterations fixed -> Optional.of(new UserCurve(usersOf(fixed), 1));
     };

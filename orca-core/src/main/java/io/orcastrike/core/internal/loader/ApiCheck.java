@@ -37,9 +37,9 @@ final class ApiCheck {
   private static boolean isGone(Member member, TestClassLoader loader) {
     try {
       return !has(loader.loadClass(member.owner()), member);
-    } catch (ClassNotFoundException e) {
+    } catch (ClassNotFoundException _) {
       return loader.missingModuleOf(member.owner()) == null;
-    } catch (NoClassDefFoundError e) {
+    } catch (NoClassDefFoundError _) {
       return false;
     }
   }

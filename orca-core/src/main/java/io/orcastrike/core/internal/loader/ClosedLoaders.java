@@ -67,7 +67,7 @@ final class ClosedLoaders {
   /** The marker defines a class, so that only a collection that unloads classes removes it. */
   private static Reference<?> marker() {
     ClassLoader loader = new URLClassLoader(new URL[0], null);
-    Object instance = Proxy.newProxyInstance(loader, new Class<?>[0], (self, method, args) -> null);
+    Object instance = Proxy.newProxyInstance(loader, new Class<?>[0], (_, _, _) -> null);
     return new SoftReference<>(instance.getClass());
   }
 }

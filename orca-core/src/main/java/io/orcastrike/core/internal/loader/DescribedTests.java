@@ -168,7 +168,7 @@ public final class DescribedTests {
   private static Optional<String> lookUp(Function<String, Optional<String>> secrets, String name) {
     try {
       return secrets.apply(name).map(DescribedTests::digest);
-    } catch (ParameterException e) {
+    } catch (ParameterException _) {
       return Optional.empty();
     }
   }
@@ -185,7 +185,7 @@ public final class DescribedTests {
           try {
             LoadTest test = loaded.test().getClass().getConstructor().newInstance();
             return Optional.of(new Instance(test, loaded.classLoader()));
-          } catch (ReflectiveOperationException e) {
+          } catch (ReflectiveOperationException _) {
             loaded.close();
             return Optional.empty();
           }

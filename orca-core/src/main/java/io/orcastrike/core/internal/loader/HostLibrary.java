@@ -107,7 +107,7 @@ public final class HostLibrary {
 
   /** A module that orca-http uses in the host. A test sees none of its classes. */
   private static HostLibrary service(String artifact) {
-    return new HostLibrary(Mode.SHARED, ORCA, artifact, any -> false, null);
+    return new HostLibrary(Mode.SHARED, ORCA, artifact, _ -> false, null);
   }
 
   /** A module that orca-http registers with the test's copy of Jackson. */

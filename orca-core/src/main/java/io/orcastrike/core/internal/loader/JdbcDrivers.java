@@ -17,7 +17,7 @@ import java.util.ServiceLoader;
 final class JdbcDrivers implements AutoCloseable {
   JdbcDrivers() {
     // Each driver registers itself when its class is initialized.
-    ServiceLoader.load(Driver.class, getClass().getClassLoader()).forEach(driver -> {});
+    ServiceLoader.load(Driver.class, getClass().getClassLoader()).forEach(_ -> {});
   }
 
   @Override

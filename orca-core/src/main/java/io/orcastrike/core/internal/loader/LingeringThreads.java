@@ -48,7 +48,7 @@ final class LingeringThreads {
       if (left > 0) {
         LOG.info("threads still running after the test ended: {}", left);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
       action.run();

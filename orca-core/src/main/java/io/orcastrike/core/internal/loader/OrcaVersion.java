@@ -94,7 +94,7 @@ public final class OrcaVersion {
   public static boolean isNewer(String version, String than) {
     try {
       return withoutPatch(version).compareTo(withoutPatch(than)) > 0;
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return false; // not one version, but a range in a POM, for example
     }
   }

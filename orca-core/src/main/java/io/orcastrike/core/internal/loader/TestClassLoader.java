@@ -111,7 +111,7 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
     }
     try {
       return host.loadClass(name);
-    } catch (ClassNotFoundException e) {
+    } catch (ClassNotFoundException _) {
       throw notFound(name);
     }
   }
@@ -213,7 +213,7 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
             info.getValue(Attributes.Name.IMPLEMENTATION_VERSION),
             info.getValue(Attributes.Name.IMPLEMENTATION_VENDOR),
             seals ? location : null);
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException _) {
         // another thread won
       }
     }
@@ -277,7 +277,7 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
     try {
       ClassPathEntry entry = find(name);
       return entry == null ? null : entry.url(name);
-    } catch (IOException | IllegalStateException e) { // closed meanwhile
+    } catch (IOException | IllegalStateException _) { // closed meanwhile
       return null;
     }
   }
@@ -297,7 +297,7 @@ final class TestClassLoader extends SecureClassLoader implements Closeable {
     try {
       ClassPathEntry entry = find(name);
       return entry == null ? getParent().getResourceAsStream(name) : entry.read(name);
-    } catch (IOException | IllegalStateException e) { // as in the JDK: treat as missing
+    } catch (IOException | IllegalStateException _) { // as in the JDK: treat as missing
       return getParent().getResourceAsStream(name);
     }
   }

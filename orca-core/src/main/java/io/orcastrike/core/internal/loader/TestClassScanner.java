@@ -93,9 +93,9 @@ final class TestClassScanner {
   private boolean isOffered(String name) throws IOException {
     try {
       return isInstantiable(Class.forName(name, false, loader));
-    } catch (UnsupportedClassVersionError | SecurityException | ClassNotFoundException e) {
+    } catch (UnsupportedClassVersionError | SecurityException | ClassNotFoundException _) {
       return ClassFile.of(loader.classFile(name)).isConcrete(); // so that opening it says why
-    } catch (LinkageError e) {
+    } catch (LinkageError _) {
       return false; // it lacks a supertype, or is in the wrong folder
     }
   }
@@ -114,7 +114,7 @@ final class TestClassScanner {
               .filter(it -> HostLibrary.isOfOrca(it.owner()) && HostLibrary.isShared(it.owner()))
               .forEach(used::add);
         }
-      } catch (IOException e) {
+      } catch (IOException _) {
         // reported when the class is loaded, which it may never be
       }
     }

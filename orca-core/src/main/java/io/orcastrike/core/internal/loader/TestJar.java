@@ -56,7 +56,7 @@ public final class TestJar {
   private static Optional<Path> beside(Path jar, String name) {
     try {
       return Optional.of(jar.resolveSibling(name));
-    } catch (InvalidPathException e) {
+    } catch (InvalidPathException _) {
       return Optional.empty();
     }
   }

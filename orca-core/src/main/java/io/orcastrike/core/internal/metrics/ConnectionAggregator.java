@@ -47,7 +47,7 @@ public final class ConnectionAggregator {
 
   /** Returns the results without their means. */
   List<ConnectionResult> results() {
-    return results(scenario -> Duration.ZERO);
+    return results(_ -> Duration.ZERO);
   }
 
   List<ConnectionResult> results(Function<String, Duration> loadTimeOfScenario) {

@@ -45,7 +45,7 @@ public final class CountAggregator {
 
   /** Returns the sums. */
   public MetricsChecksum build() {
-    return new MetricsChecksum(count(key -> true), digest(), loads());
+    return new MetricsChecksum(count(_ -> true), digest(), loads());
   }
 
   private String digest() {

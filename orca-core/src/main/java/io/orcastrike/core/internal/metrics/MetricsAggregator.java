@@ -112,7 +112,7 @@ public final class MetricsAggregator {
   private void addDeferred(SeriesStats part) {
     SeriesAggregator sum = sum(part.key());
     sum.addCounts(part);
-    unmerged.computeIfAbsent(sum, first -> new ArrayList<>()).add(part.times());
+    unmerged.computeIfAbsent(sum, _ -> new ArrayList<>()).add(part.times());
     unmergedBytes += MetricsSnapshot.memoryBytes(part.times());
   }
 
@@ -129,11 +129,11 @@ public final class MetricsAggregator {
 
   /** Adds the series, the longest iterations and the custom distributions of another sum. */
   void addTotals(MetricsAggregator other) {
-    other.series(key -> true).forEach(part -> sum(part.key()).add(part));
+    other.series(_ -> true).forEach(part -> sum(part.key()).add(part));
     other.counts().forEach(sums::add);
     other.longest.forEach((key, micros) -> longest.merge(key, micros, Math::max));
     other.values.forEach(
-        (name, its) -> values.computeIfAbsent(name, key -> new DistributionBuilder()).add(its));
+        (name, its) -> values.computeIfAbsent(name, _ -> new DistributionBuilder()).add(its));
   }
 
   /** Returns the iterations that did not finish, for each scenario that has any. */
@@ -176,7 +176,7 @@ public final class MetricsAggregator {
         .from(from)
         .to(to)
         .workloads(sums.loads())
-        .series(series(key -> true))
+        .series(series(_ -> true))
         .drone(drone)
         .build();
   }
@@ -360,14 +360,14 @@ public final class MetricsAggregator {
   private SeriesAggregator sum(SeriesKey key) {
     return series.computeIfAbsent(
         key,
-        first -> {
-          keysByStep.computeIfAbsent(key.step(), step -> new ArrayList<>()).add(key);
+        _ -> {
+          keysByStep.computeIfAbsent(key.step(), _ -> new ArrayList<>()).add(key);
           return new SeriesAggregator(key);
         });
   }
 
   private void add(MetricsSnapshot.CustomDistribution part) {
-    values.computeIfAbsent(part.name(), key -> new DistributionBuilder()).add(part.distribution());
+    values.computeIfAbsent(part.name(), _ -> new DistributionBuilder()).add(part.distribution());
     if (part.isShare()) {
       shares.add(part.name());
     }

@@ -262,7 +262,7 @@ public record MetricsSnapshot(
   public IterationTotals totals() {
     CountAggregator sums = new CountAggregator();
     sums.add(this);
-    return sums.totals(workload -> true, true);
+    return sums.totals(_ -> true, true);
   }
 
   /** Returns how much memory the distributions of this would take as histograms, in bytes. */

@@ -54,10 +54,10 @@ public final class RedirectLimit {
     boolean isKept =
         !path.equals(Stats.OTHER)
             && sections
-                .computeIfAbsent(request, first -> quota(MAX_SECTIONS_OF_REQUEST, sharers))
+                .computeIfAbsent(request, _ -> quota(MAX_SECTIONS_OF_REQUEST, sharers))
                 .admits(from, section, 1)
             && paths
-                .computeIfAbsent(section, first -> quota(MAX_PATHS_OF_SECTION, sharers))
+                .computeIfAbsent(section, _ -> quota(MAX_PATHS_OF_SECTION, sharers))
                 .admits(from, path, 1)
             && all.admits(from, List.of(request, path), 1);
     return redirect.withPath(isKept ? path : Stats.OTHER);

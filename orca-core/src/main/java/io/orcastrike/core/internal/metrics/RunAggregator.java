@@ -210,7 +210,7 @@ public final class RunAggregator {
           new Second(
               covered,
               counts,
-              new IndexedStats(new StatsTree(counts.series(key -> true)).second()),
+              new IndexedStats(new StatsTree(counts.series(_ -> true)).second()),
               soFar,
               delays,
               losses,
@@ -249,7 +249,7 @@ public final class RunAggregator {
 
   /** Returns every series, in order. */
   public List<SeriesStats> series() {
-    return whole.series(key -> true);
+    return whole.series(_ -> true);
   }
 
   /** Orders the series of one scenario: iterations, the steps of its journey, unnamed requests. */
@@ -309,7 +309,7 @@ public final class RunAggregator {
 
   private Interval interval(Second second) {
     MetricsAggregator counts = second.counts();
-    IterationTotals totals = counts.totals(workload -> true, true);
+    IterationTotals totals = counts.totals(_ -> true, true);
     Predicate<SeriesKey> succeeded = key -> key.outcome() == IterationOutcome.SUCCEEDED;
     return IntervalDataBuilder.builder()
         .fromSecond(second.number())

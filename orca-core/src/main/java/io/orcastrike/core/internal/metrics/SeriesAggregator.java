@@ -85,7 +85,7 @@ public final class SeriesAggregator {
   }
 
   private void count(String status, long count) {
-    statuses.computeIfAbsent(status, first -> new long[1])[0] += count;
+    statuses.computeIfAbsent(status, _ -> new long[1])[0] += count;
   }
 
   public DistributionBuilder times() {

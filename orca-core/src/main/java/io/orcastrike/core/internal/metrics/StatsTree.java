@@ -77,7 +77,7 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
 
   /** Returns the figures of one second of measured load, without telling the workloads apart. */
   Stats second() {
-    return measured(workload -> new LoadPeriod("", 0, 1));
+    return measured(_ -> new LoadPeriod("", 0, 1));
   }
 
   /**
@@ -112,7 +112,7 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
                         : OptionalLong.empty())
                 .build();
         scenarios
-            .computeIfAbsent(key.scenario(), first -> new ArrayList<>())
+            .computeIfAbsent(key.scenario(), _ -> new ArrayList<>())
             .add(new Leaf(period.getFirst().workload(), NodeKey.of(key), leaf));
       }
     }
@@ -126,7 +126,7 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
   private static Stats scenario(String name, List<Leaf> leaves) {
     Map<NodeKey, List<Stats>> places = new LinkedHashMap<>();
     leaves.forEach(
-        leaf -> places.computeIfAbsent(leaf.nodeKey, first -> new ArrayList<>()).add(leaf.figures));
+        leaf -> places.computeIfAbsent(leaf.nodeKey, _ -> new ArrayList<>()).add(leaf.figures));
     Map<String, List<Leaf>> workloads =
         leaves.stream().collect(Collectors.groupingBy(Leaf::workload));
     Map<String, Stats> shared = new HashMap<>();
@@ -174,7 +174,7 @@ public record StatsTree(List<SeriesStats> series, Map<SeriesKey, List<Stats.Poin
 
     /** Returns the parts of the scenario. A step whose parent has not ended gets an empty one. */
     List<Stats> parts() {
-      List<Stats> parts = take("", nodeKey -> true, 0);
+      List<Stats> parts = take("", _ -> true, 0);
       while (!left.isEmpty()) {
         for (NodeKey orphan : outermost()) {
           if (left.containsKey(orphan)) {

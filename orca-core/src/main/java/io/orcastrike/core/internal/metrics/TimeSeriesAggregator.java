@@ -54,7 +54,7 @@ final class TimeSeriesAggregator {
 
   private void addOpen(SeriesKey key, DistributionBuilder times) {
     if (key.isServed() || key.outcome() == IterationOutcome.FAILED) {
-      open.computeIfAbsent(key, first -> new DistributionBuilder()).add(times);
+      open.computeIfAbsent(key, _ -> new DistributionBuilder()).add(times);
     }
   }
 
@@ -97,7 +97,7 @@ final class TimeSeriesAggregator {
     boolean isLast = place < 0 || place == GRAINS.size() - 1;
     grain = isLast ? 2 * grain : GRAINS.get(place + 1);
     closed.replaceAll(
-        (key, points) -> new ArrayList<>(StatsData.sumPoints(points.stream().map(this::widened))));
+        (_, points) -> new ArrayList<>(StatsData.sumPoints(points.stream().map(this::widened))));
   }
 
   private Point widened(Point point) {

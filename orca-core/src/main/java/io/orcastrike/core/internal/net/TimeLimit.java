@@ -59,7 +59,7 @@ public final class TimeLimit {
       try {
         task.get(max.toNanos(), TimeUnit.NANOSECONDS);
         return true;
-      } catch (ExecutionException | TimeoutException e) {
+      } catch (ExecutionException | TimeoutException _) {
         return task.isDone();
       }
     };

@@ -105,7 +105,7 @@ public final class WakeableSubscription implements Transport.Subscription {
 
   private void awaitCall() {
     if (call != null) {
-      call.exceptionally(failure -> Optional.empty()).join();
+      call.exceptionally(_ -> Optional.empty()).join();
     }
   }
 }

@@ -95,7 +95,7 @@ final class PluginClassLoader extends URLClassLoader {
     if (shared.stream().anyMatch(name::startsWith)) {
       try {
         return host.loadClass(name);
-      } catch (ClassNotFoundException e) {
+      } catch (ClassNotFoundException _) {
         // A module that the host lacks may be among the plug-ins' libraries.
       }
     }

@@ -110,9 +110,9 @@ final class PluginGuard {
     }
     String message = mask.apply(Objects.requireNonNullElse(thrown.getMessage(), "" + thrown));
     return switch (thrown) {
-      case InterruptedException e -> new InterruptedException(message);
-      case RefusedException e -> new RefusedException(message);
-      case IOException e -> new IOException(message, copy);
+      case InterruptedException _ -> new InterruptedException(message);
+      case RefusedException _ -> new RefusedException(message);
+      case IOException _ -> new IOException(message, copy);
       default -> new IllegalStateException(mask.apply(describe(thrown)), copy);
     };
   }

@@ -107,7 +107,7 @@ public final class Plugins implements AutoCloseable {
       if (seen.add(each.type())) {
         P provider = each.get();
         for (String scheme : provider.schemes()) {
-          byScheme.computeIfAbsent(scheme, any -> new ArrayList<>()).add(provider);
+          byScheme.computeIfAbsent(scheme, _ -> new ArrayList<>()).add(provider);
         }
       }
     }

@@ -121,8 +121,8 @@ public final class CostHistory {
 
   private Ratio ratio(Increase increase) {
     return costs
-        .computeIfAbsent(increase.name(), name -> new HashMap<>())
-        .computeIfAbsent(increase.source(), source -> new Ratio());
+        .computeIfAbsent(increase.name(), _ -> new HashMap<>())
+        .computeIfAbsent(increase.source(), _ -> new Ratio());
   }
 
   /** Returns the costs so far. One that is unknown has a coverage of 0. */

@@ -78,7 +78,7 @@ public record LoadSlotData(
     Part all = joinParts(part(Selector.ALL), later.part(Selector.ALL));
     Map<Selector, Part> joined = new HashMap<>(parts);
     joined.putAll(later.parts);
-    joined.replaceAll((of, any) -> joinParts(part(of), later.part(of)));
+    joined.replaceAll((of, _) -> joinParts(part(of), later.part(of)));
     return LoadSlotDataBuilder.builder(later)
         .fromSecond(fromSecond)
         .started(started + later.started)

@@ -257,7 +257,7 @@ public final class ProbeBuffer {
             && seconds(start, time) >= measuredFrom
             && seconds(start, time) <= loadTo) {
           methods
-              .computeIfAbsent(cost, any -> new MethodWeights())
+              .computeIfAbsent(cost, _ -> new MethodWeights())
               .add(mask(method), mask(label), weight);
         }
       }
@@ -461,8 +461,7 @@ public final class ProbeBuffer {
       Map<String, List<String>> byText = new LinkedHashMap<>();
       for (OfProbe one : withReplicas().toList()) {
         Stream.concat(one.misses.stream(), one.warnings.stream())
-            .forEach(
-                text -> byText.computeIfAbsent(text, any -> new ArrayList<>()).add(one.replica));
+            .forEach(text -> byText.computeIfAbsent(text, _ -> new ArrayList<>()).add(one.replica));
       }
       return byText.entrySet().stream()
           .map(each -> mask.apply(nameWith(each.getValue())) + ": " + each.getKey());

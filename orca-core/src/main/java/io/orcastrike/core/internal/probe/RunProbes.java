@@ -147,12 +147,11 @@ public final class RunProbes implements AutoCloseable {
           buffer.recorder(probe.name(), probe.getClass().getSimpleName(), probe.secrets());
     }
 
-    @SuppressWarnings("try") // the session is only closed
     private void run() {
-      try (AutoCloseable session = probe.start(recorder)) {
+      try (AutoCloseable _ = probe.start(recorder)) {
         started.countDown();
         over.await();
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       } catch (Exception | LinkageError e) {
         if (!abandoned) {

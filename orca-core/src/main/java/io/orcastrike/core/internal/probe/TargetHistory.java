@@ -101,9 +101,9 @@ public final class TargetHistory {
   /** Adds what the probes have recorded. */
   public void add(ProbeBatch batch) {
     for (Definition each : batch.definitions()) {
-      series.computeIfAbsent(each.series(), number -> new Slots(each)).definition = each;
+      series.computeIfAbsent(each.series(), _ -> new Slots(each)).definition = each;
       if (checked.stream().anyMatch(each.metric()::isNamed)) {
-        measured.computeIfAbsent(each.series(), number -> new Slots(each)).definition = each;
+        measured.computeIfAbsent(each.series(), _ -> new Slots(each)).definition = each;
       }
     }
     for (Sample sample : batch.samples()) {

@@ -67,7 +67,7 @@ final class Attachments {
   /** Takes the request of a drone that has a place, and tells whether it shows progress. */
   boolean serve(Header from, Message.Fetch fetch, ClockReading now) {
     String process = from.sender();
-    Transfer transfer = transfers.computeIfAbsent(process, first -> new Transfer());
+    Transfer transfer = transfers.computeIfAbsent(process, _ -> new Transfer());
     if (from.number() <= transfer.request) {
       return false;
     }

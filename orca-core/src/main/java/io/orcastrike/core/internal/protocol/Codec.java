@@ -270,7 +270,7 @@ public final class Codec {
           .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .at(pointer)
           .readValue(bytes);
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException _) {
       return null;
     }
   }

@@ -89,7 +89,7 @@ final class DroneRegistry {
       TeamMember member = new TeamMember(process, join.name(), join.version());
       peers.put(process, new RegisteredDrone(member, refusal, now.nanos()));
       join.asked().stream()
-          .takeWhile(name -> askedParameters.size() < Message.Join.MAX_ASKED)
+          .takeWhile(_ -> askedParameters.size() < Message.Join.MAX_ASKED)
           .forEach(askedParameters::add);
     }
   }
@@ -102,7 +102,7 @@ final class DroneRegistry {
   /** Registers a team member read from the journal, for {@code orca report}. */
   RegisteredDrone restore(TeamMember member, ClockReading now) {
     return peers.computeIfAbsent(
-        member.process(), process -> new RegisteredDrone(member, null, now.nanos()));
+        member.process(), _ -> new RegisteredDrone(member, null, now.nanos()));
   }
 
   /** Notes a drone that will not take part. It may have joined, left, and failed to return. */
@@ -173,7 +173,7 @@ final class DroneRegistry {
     Map<String, Set<String>> namesByReason = new LinkedHashMap<>();
     for (RegisteredDrone peer : peers.values()) {
       if (peer.refusal() != null) {
-        namesByReason.computeIfAbsent(peer.refusal(), first -> new TreeSet<>()).add(peer.name);
+        namesByReason.computeIfAbsent(peer.refusal(), _ -> new TreeSet<>()).add(peer.name);
       }
     }
     return namesByReason.entrySet().stream()

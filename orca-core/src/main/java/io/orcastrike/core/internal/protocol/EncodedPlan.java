@@ -127,13 +127,13 @@ public record EncodedPlan(
         plan.startAfter(load.after);
       }
       for (Mixed scenario : load.scenarios) {
-        plan.scenario(scenario.name, scenario.weight, iteration -> noCode());
+        plan.scenario(scenario.name, scenario.weight, _ -> noCode());
         scenario.feeders.forEach(index -> plan.feed(blank.get(index)));
       }
     }
     thresholds.forEach(threshold -> plan.threshold(threshold.decode()));
-    ledgers.forEach(ledger -> plan.verify(ledger, Duration.ZERO, (run, found) -> noCode()));
-    finalChecks.forEach(check -> plan.finalCheck(check, run -> noCode()));
+    ledgers.forEach(ledger -> plan.verify(ledger, Duration.ZERO, (_, _) -> noCode()));
+    finalChecks.forEach(check -> plan.finalCheck(check, _ -> noCode()));
     disruptions.forEach(each -> plan.disrupt(each.name, each.start, EncodedPlan::noCode));
     return plan.build();
   }

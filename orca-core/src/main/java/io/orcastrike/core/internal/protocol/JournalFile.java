@@ -122,7 +122,7 @@ public final class JournalFile implements AutoCloseable {
     try {
       // On Windows a lock also blocks readers, so it covers a byte far beyond the content.
       lock = channel.tryLock(Long.MAX_VALUE - 1, 1, false);
-    } catch (OverlappingFileLockException e) {
+    } catch (OverlappingFileLockException _) {
       lock = null;
     }
     if (lock == null) {

@@ -131,7 +131,7 @@ final class QuorumWait {
   Optional<String> prepareTimeout(ClockReading now) {
     return obstacles
         .preparing(timing.prepare())
-        .filter(names -> now.nanos() - since >= timing.prepare().toNanos())
+        .filter(_ -> now.nanos() - since >= timing.prepare().toNanos())
         .map(
             names ->
                 "loading and preparing the test took more than %s on %s; on a swarm --prepare-within allows more time"
@@ -183,7 +183,7 @@ final class QuorumWait {
 
   private Optional<String> vanished() {
     return Optional.of(Obstacles.listed(candidates.vanished()))
-        .filter(any -> !candidates.vanished().isEmpty())
+        .filter(_ -> !candidates.vanished().isEmpty())
         .map(names -> names + " stopped responding while preparing the test");
   }
 }

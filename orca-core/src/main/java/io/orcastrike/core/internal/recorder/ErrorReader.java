@@ -198,7 +198,7 @@ public final class ErrorReader {
   private static <T> T asked(Supplier<T> question, T otherwise) {
     try {
       return question.get();
-    } catch (RuntimeException | Error e) {
+    } catch (RuntimeException | Error _) {
       return otherwise;
     }
   }

@@ -176,7 +176,7 @@ public final class MetricsRecorder {
 
   /** Records an iteration that failed because of a resource shortage on this drone. */
   public void recordShortage(Shortage shortage) {
-    shortageCounts.computeIfAbsent(shortage, key -> new LongAdder()).increment();
+    shortageCounts.computeIfAbsent(shortage, _ -> new LongAdder()).increment();
   }
 
   /** Notes that a workload has stopped starting iterations. */

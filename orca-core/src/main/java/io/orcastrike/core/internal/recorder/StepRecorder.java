@@ -65,7 +65,7 @@ public final class StepRecorder {
     }
 
     synchronized void open(@Nullable OpenStep step) {
-      innermost.compute(Thread.currentThread(), (thread, before) -> step);
+      innermost.compute(Thread.currentThread(), (_, _) -> step);
     }
 
     synchronized void add(OpenStep step) {

@@ -94,7 +94,7 @@ public final class TestEnvironment implements Function<String, Optional<String>>
     if (found.isEmpty()) {
       String otherwise =
           folder
-              .filter(path -> FILE_NAME.matcher(name).matches())
+              .filter(_ -> FILE_NAME.matcher(name).matches())
               .map(path -> "put it in " + path.resolve(name))
               .orElse("set %s_FILE to a file that contains it".formatted(variable));
       throw ParameterException.ofMissingSecret(
@@ -119,7 +119,7 @@ public final class TestEnvironment implements Function<String, Optional<String>>
       return Files.readAttributes(file, BasicFileAttributes.class).isRegularFile()
           ? Optional.of(content(file)).filter(value -> !value.isEmpty())
           : Optional.empty();
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return Optional.empty();
     } catch (IOException e) {
       throw new ParameterException("cannot read the secret in %s: %s".formatted(file, e));

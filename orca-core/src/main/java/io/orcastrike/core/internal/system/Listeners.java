@@ -64,7 +64,7 @@ public final class Listeners {
   private static boolean hasAny(long pid, Set<String> sockets) {
     try (Stream<Path> files = Files.list(PROC.resolve(pid + "/fd"))) {
       return files.map(Listeners::linked).anyMatch(sockets::contains);
-    } catch (IOException | UncheckedIOException endedOrOfAnotherUser) {
+    } catch (IOException | UncheckedIOException _) {
       return false;
     }
   }
@@ -72,7 +72,7 @@ public final class Listeners {
   private static String linked(Path file) {
     try {
       return Files.readSymbolicLink(file).toString();
-    } catch (IOException closedMeanwhile) {
+    } catch (IOException _) {
       return "";
     }
   }

@@ -20,7 +20,7 @@ public final class Platform {
   public static Optional<Path> resolve(Path folder, String text) {
     try {
       return Optional.of(folder.resolve(text).normalize());
-    } catch (InvalidPathException e) {
+    } catch (InvalidPathException _) {
       return Optional.empty();
     }
   }

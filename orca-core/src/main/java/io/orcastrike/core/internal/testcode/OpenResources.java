@@ -31,7 +31,7 @@ public final class OpenResources {
     } catch (IllegalStateException rejection) {
       try {
         resource.close();
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       } catch (Exception e) {
         rejection.addSuppressed(e);

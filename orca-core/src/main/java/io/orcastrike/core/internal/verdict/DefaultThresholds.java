@@ -338,7 +338,7 @@ final class DefaultThresholds {
     lasting
         .sorted(Comparator.comparing(LastingFailure::mayBeLag))
         .forEachOrdered(
-            it -> first.computeIfAbsent(it.hang().workload(), any -> ofLasting(it, run, periods)));
+            it -> first.computeIfAbsent(it.hang().workload(), _ -> ofLasting(it, run, periods)));
     return new ArrayList<>(first.values());
   }
 

@@ -95,7 +95,7 @@ final class GeneratorLag {
         long own = failures(of);
         yield measured.minus(Sample.of(own, errors.needsSuccess() ? own : 0));
       }
-      case ShareReader.LostConnections lost -> measured.minus(Sample.of(lostAfterFreeze(of), 0));
+      case ShareReader.LostConnections _ -> measured.minus(Sample.of(lostAfterFreeze(of), 0));
       case ShareReader.FailedTime time -> {
         long ofAll =
             second.counts().series(time::isFailure).stream().mapToLong(SeriesStats::timeouts).sum();
@@ -111,7 +111,7 @@ final class GeneratorLag {
                 .sum();
         yield Sample.of(measured.badCases - own, measured.total, measured.badCases - own);
       }
-      case TotalReader total -> {
+      case TotalReader _ -> {
         Sample best = new Sample().add(measured);
         best.idleSeconds = idleSeconds(of, workloads);
         DelayHistory.Delay earlier = during(longest(second.whole(), of));
@@ -156,7 +156,7 @@ final class GeneratorLag {
             .filter(
                 each -> !each.hasArrivals() && each.starts() && each.start() / 1e9 < second.end())
             .toList();
-    long requests = Selection.count(of, any -> true, second.whole());
+    long requests = Selection.count(of, _ -> true, second.whole());
     double paused = 0;
     for (Schedule workload : workloads) {
       double late =
@@ -197,7 +197,7 @@ final class GeneratorLag {
 
       long requests =
           requestsByWorkload.computeIfAbsent(
-              workload.name(), name -> Selection.count(Selector.ALL, workload, second.whole()));
+              workload.name(), _ -> Selection.count(Selector.ALL, workload, second.whole()));
       mostPerUser = Math.max(mostPerUser, requests / seconds / users(workload));
     }
     return wakeUps(delay, mostPerUser);
@@ -272,9 +272,7 @@ final class GeneratorLag {
       return 0;
     }
     return Math.clamp(
-        timeoutsByScenario.computeIfAbsent(of.scenario(), any -> explainedFailures(of)),
-        0,
-        timeouts);
+        timeoutsByScenario.computeIfAbsent(of.scenario(), _ -> explainedFailures(of)), 0, timeouts);
   }
 
   /** Returns how many failures of the selected scenarios were short enough to be due to lag. */
@@ -342,7 +340,7 @@ final class GeneratorLag {
 
   /** Returns the longest successful iteration of the selected scenarios, in microseconds. */
   private static long longest(MetricsAggregator counts, Selector of) {
-    return counts.longestSuccess((workload, scenario) -> of.covers(scenario)).orElse(0);
+    return counts.longestSuccess((_, scenario) -> of.covers(scenario)).orElse(0);
   }
 
   private DelayHistory.Delay during(long micros) {

@@ -135,7 +135,7 @@ final class HungRequests {
     for (SeriesStats failed :
         second.counts().series(key -> isRequest(key, IterationOutcome.FAILED))) {
       names(failed.key())
-          .forEach(name -> failures.computeIfAbsent(name, any -> new ArrayList<>()).add(failed));
+          .forEach(name -> failures.computeIfAbsent(name, _ -> new ArrayList<>()).add(failed));
     }
     failures.forEach((name, failed) -> add(name, failed, lag));
   }

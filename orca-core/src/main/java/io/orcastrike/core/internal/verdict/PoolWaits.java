@@ -158,8 +158,8 @@ record PoolWaits(Measurements run) {
   static double allowance(Threshold threshold) {
     return switch (threshold.metric().statistic().orElseThrow()) {
       case Statistic.Percentile(double percent) -> 1 - percent / 100;
-      case Statistic.Max max -> 0;
-      case Statistic.Mean mean -> USUAL_ALLOWANCE;
+      case Statistic.Max _ -> 0;
+      case Statistic.Mean _ -> USUAL_ALLOWANCE;
     };
   }
 

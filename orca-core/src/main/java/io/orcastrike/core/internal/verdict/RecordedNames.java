@@ -71,7 +71,7 @@ public final class RecordedNames {
   }
 
   private void addStep(String scenario, String step, boolean isPhase) {
-    stepsByScenario.computeIfAbsent(scenario, first -> new HashSet<>()).add(step);
+    stepsByScenario.computeIfAbsent(scenario, _ -> new HashSet<>()).add(step);
     if (isPhase) {
       phases.add(step);
     }

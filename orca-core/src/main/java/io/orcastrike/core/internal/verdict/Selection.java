@@ -37,7 +37,7 @@ final class Selection {
   static Predicate<String> names(Metric metric, Stats scenario) {
     Selector of = Inspection.selector(metric);
     return switch (of.scope()) {
-      case REQUESTS, ITERATIONS -> name -> true;
+      case REQUESTS, ITERATIONS -> _ -> true;
       case EACH_REQUEST -> name -> !name.isEmpty() && !Inspection.exempted(metric).contains(name);
       case STEP ->
           StatsData.nodes(scenario)

@@ -51,7 +51,7 @@ final class Slowdowns {
         Step step = new Step(key.scenario(), key.kind(), key.step());
         known.remove(step);
         (key.warmUp() ? warmUp : measured)
-            .computeIfAbsent(step, first -> new StepHistory())
+            .computeIfAbsent(step, _ -> new StepHistory())
             .add(
                 second,
                 isSlow
@@ -66,12 +66,12 @@ final class Slowdowns {
 
   /** Returns the evaluator of a threshold on the slowdown. */
   ThresholdEvaluator evaluator(Threshold threshold, Origin origin) {
-    return evaluator(threshold, origin, any -> true);
+    return evaluator(threshold, origin, _ -> true);
   }
 
   /** Returns an evaluator that looks only at some steps, chosen by the thresholds on their time. */
   ThresholdEvaluator evaluator(Threshold threshold, Origin origin, Predicate<TimeLimits> steps) {
-    return (run, missing, periods) ->
+    return (run, _, _) ->
         all(Inspection.selector(threshold.metric()))
             .sorted(Map.Entry.comparingByValue(Slowdown.ORDER.reversed()))
             .filter(

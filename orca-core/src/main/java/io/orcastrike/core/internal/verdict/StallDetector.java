@@ -88,7 +88,7 @@ final class StallDetector {
             .toList();
     for (SeriesCount series : finished) {
       SeriesKey key = series.key();
-      Outage outage = outages.computeIfAbsent(key.workload(), first -> new Outage(0));
+      Outage outage = outages.computeIfAbsent(key.workload(), _ -> new Outage(0));
       outage.failures += key.outcome() == IterationOutcome.FAILED ? series.count() : 0;
       Schedule workload = periods.plan().schedule(key.workload());
       int from =
@@ -161,7 +161,7 @@ final class StallDetector {
       if (!threshold.faults().isEmpty()
           && threshold.faults().getFirst() instanceof Fault.Hang hang) {
         byWorkload.computeIfPresent(
-            hang.workload(), (name, stall) -> stall.from < hang.since().toSeconds() ? stall : null);
+            hang.workload(), (_, stall) -> stall.from < hang.since().toSeconds() ? stall : null);
       }
     }
     return byWorkload.values().stream().map(each -> each.toFault(run)).toList();

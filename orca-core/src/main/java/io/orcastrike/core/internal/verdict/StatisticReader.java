@@ -92,7 +92,7 @@ final class StatisticReader implements MetricReader {
                   percent / 100,
                   isTime() || missing > 0 ? sample.known(missing) : 1,
                   missing);
-          case Statistic.Max max -> percentile(sample, 1, 1, missing);
+          case Statistic.Max _ -> percentile(sample, 1, 1, missing);
           case Statistic.Mean mean -> mean(sample, missing);
         });
   }
@@ -101,8 +101,8 @@ final class StatisticReader implements MetricReader {
   public OptionalDouble excess(Sample sample, Threshold threshold) {
     return switch (statistic) {
       case Statistic.Percentile(double percent) -> excess(sample, percent / 100);
-      case Statistic.Max max -> excess(sample, 1);
-      case Statistic.Mean mean ->
+      case Statistic.Max _ -> excess(sample, 1);
+      case Statistic.Mean _ ->
           threshold.metric().kind() == Threshold.Kind.SHARE
               ? OptionalDouble.of(sample.excessOfShare(threshold))
               : OptionalDouble.empty();

@@ -77,8 +77,8 @@ record ThresholdFaults(Measurements run) {
                   .filter(each -> dropped.workloads().test(each.name()))
                   .map(this::ofDrops);
           case ShareReader.Interrupted cutOff -> cutOff.unfinished(run).map(this::ofInterrupted);
-          case StatisticReader values -> Stream.empty();
-          case TotalReader total -> Stream.empty();
+          case StatisticReader _ -> Stream.empty();
+          case TotalReader _ -> Stream.empty();
         };
     return sorted(faults);
   }
@@ -190,7 +190,7 @@ record ThresholdFaults(Measurements run) {
           && of.covers(key.scenario())
           && (of.step().isEmpty() || steps.contains(key.step()))) {
         byStep
-            .computeIfAbsent(List.of(key.scenario(), key.step()), any -> new ArrayList<>())
+            .computeIfAbsent(List.of(key.scenario(), key.step()), _ -> new ArrayList<>())
             .add(error);
       }
     }

@@ -151,7 +151,7 @@ final class ThresholdTracker implements ThresholdEvaluator {
             threshold, of, (_, all, _) -> (double) all.counters().getOrDefault(name, 0L));
       }
       case ERROR_RATE -> new ShareReader.Errors(of, false);
-      case INTERRUPTED -> new ShareReader.Interrupted(of, any -> true);
+      case INTERRUPTED -> new ShareReader.Interrupted(of, _ -> true);
       case LOST_CONNECTIONS -> new ShareReader.LostConnections(of);
       case CHECK_RATE -> new ShareReader.Checks(metric.subject().orElseThrow(), false);
       case DROPPED -> new ShareReader.Dropped(name -> metric.subject().orElse(name).equals(name));

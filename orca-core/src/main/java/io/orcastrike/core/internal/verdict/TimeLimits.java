@@ -50,7 +50,7 @@ record TimeLimits(Measurements run, Step step, Slowdown slowdown) {
         limits()
             .filter(limit -> selector(limit).scope() != Selector.Scope.ITERATIONS)
             .map(limit -> Selection.names(limit.metric(), scenario()))
-            .reduce(name -> false, Predicate::or);
+            .reduce(_ -> false, Predicate::or);
     double limited =
         groups.stream()
             .flatMap(group -> group.requests().stream())

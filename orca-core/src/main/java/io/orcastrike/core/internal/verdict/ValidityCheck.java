@@ -180,7 +180,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
   }
 
   private Optional<Fault> late() {
-    long planned = run.whole().totals(workload -> true, false).planned();
+    long planned = run.whole().totals(_ -> true, false).planned();
     List<Long> byDrone = run.drones().stream().map(this::lost).toList();
     long lost = byDrone.stream().reduce(0L, Long::sum);
     if (!isTooMuch(lost, planned)) {
@@ -197,7 +197,7 @@ record ValidityCheck(Measurements run, Duration maxLag) {
 
   private void addOfDrone(
       List<Fault> faults, DroneAggregator drone, String name, boolean othersResolve) {
-    long planned = drone.sums().totals(workload -> true, true).planned();
+    long planned = drone.sums().totals(_ -> true, true).planned();
     for (Shortage shortage : Shortage.values()) {
       long times = drone.last().shortages().getOrDefault(shortage, 0L);
       boolean hasHitAll = times >= Math.max(1, planned);
@@ -214,11 +214,11 @@ record ValidityCheck(Measurements run, Duration maxLag) {
    */
   private static boolean resolvesNames(DroneAggregator drone) {
     return drone.last().shortages().getOrDefault(Shortage.NAME, 0L) == 0
-        && drone.sums().totals(workload -> true, true).succeeded() > 0;
+        && drone.sums().totals(_ -> true, true).succeeded() > 0;
   }
 
   private long lost(DroneAggregator drone) {
-    return GeneratorLag.lost(drone.sums().totals(workload -> true, false), maxLag);
+    return GeneratorLag.lost(drone.sums().totals(_ -> true, false), maxLag);
   }
 
   /**

@@ -260,7 +260,7 @@ final class VerdictRules {
     if (!isValid()
         || faults.stream().anyMatch(VerdictRules::altersLoad)
         || !end.lost().isEmpty()
-        || run.whole().totals(workload -> true, true).dropped().total() > 0) {
+        || run.whole().totals(_ -> true, true).dropped().total() > 0) {
       return Validity.NOT_AS_PLANNED;
     }
     if (any(State.UNDECIDED) || hasUndecidedRequest()) {

@@ -226,9 +226,9 @@ public record Breach(RunReport report, ThresholdResult result) {
       case Fault.RequestsRedirected it ->
           fault().orElse(null) instanceof Fault.RequestsRedirected own
               && own.path().equals(it.path());
-      case Fault.Slowdown it -> hasFailed(Topic.SPEED);
-      case Fault.StepFailed it -> hasFailed(Topic.ERRORS);
-      case Fault.IterationsFailed it -> hasFailed(Topic.ERRORS);
+      case Fault.Slowdown _ -> hasFailed(Topic.SPEED);
+      case Fault.StepFailed _ -> hasFailed(Topic.ERRORS);
+      case Fault.IterationsFailed _ -> hasFailed(Topic.ERRORS);
       default -> result.faults().contains(warning);
     };
   }

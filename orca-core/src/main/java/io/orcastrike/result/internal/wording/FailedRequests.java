@@ -78,7 +78,7 @@ public record FailedRequests(long count, Duration from, Duration until) {
     Optional<FailedRequests> burst = in(worstBurst(load));
     boolean recovered = burst.filter(it -> it.areOver(report)).isPresent();
     return burst
-        .or(() -> in(load).filter(any -> areLeftOut))
+        .or(() -> in(load).filter(_ -> areLeftOut))
         // The timeline also has the requests of the warm-up that ended after it.
         .map(it -> new FailedRequests(Math.min(it.count, failed), it.from, it.until))
         .map(it -> it.text(failed - it.count) + (recovered ? ", and then it recovered" : ""));

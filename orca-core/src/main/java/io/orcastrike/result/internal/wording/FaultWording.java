@@ -100,7 +100,7 @@ public record FaultWording(int drones) {
     return switch (fault) {
       case Fault.Stopped it -> say("%s", it.reason());
       case Fault.EndedByThreshold it -> say("threshold %s ended the run early", it.threshold());
-      case Fault.EndedWithoutUsers it -> say("the run ended early, because all users had left");
+      case Fault.EndedWithoutUsers _ -> say("the run ended early, because all users had left");
       case Fault.Mistake it ->
           say(
               "mistake in the test%s: %s",
@@ -118,7 +118,7 @@ public record FaultWording(int drones) {
           say(
               "%s of %s did not stop when interrupted",
               plural(it.count(), "iteration"), workload(it.workload()));
-      case Fault.DataMissing it -> say("data from a drone is missing");
+      case Fault.DataMissing _ -> say("data from a drone is missing");
       case Fault.DronesLost it -> lostDrones(it);
       case Fault.ThresholdNotPassed it ->
           say("threshold %s did not pass", it.threshold().expression());
@@ -128,7 +128,7 @@ public record FaultWording(int drones) {
           say(
               "without %s for the rest of the plan: %s",
               plural(it.thresholds().size(), "threshold"), String.join(", ", it.thresholds()));
-      case Fault.NothingMeasured it ->
+      case Fault.NothingMeasured _ ->
           say("nothing was measured: no request began and ended after the warm-up");
       case Fault.TooManyFailures it ->
           say(
@@ -136,7 +136,7 @@ public record FaultWording(int drones) {
               of(it.failed(), it.total()),
               it.ofIterations() ? "iterations" : "requests",
               it.limit() > 0 ? ", limit " + percent(it.limit()) : "");
-      case Fault.NothingSucceeded it -> say("no iteration succeeded");
+      case Fault.NothingSucceeded _ -> say("no iteration succeeded");
       case Fault.StepFailed it when it.place().step().isEmpty() ->
           say("%s requests of %s failed", of(it.failed(), it.total()), place(it.place()));
       case Fault.StepFailed it ->
@@ -264,7 +264,7 @@ public record FaultWording(int drones) {
                   time(it.length()))
               .advising(STAY_AWAKE);
       case Fault.DroneShortage it -> shortage(it);
-      case Fault.DronesTooBusy it -> tooBusy("Orca could not keep up");
+      case Fault.DronesTooBusy _ -> tooBusy("Orca could not keep up");
       case Fault.DroneFrozen it ->
           say("%s was over 100 ms late for %s of the time", drone(it.drone()), percent(it.share()));
       case Fault.CpuLimited it ->

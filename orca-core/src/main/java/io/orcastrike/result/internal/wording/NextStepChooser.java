@@ -136,7 +136,7 @@ public final class NextStepChooser {
         .or(this::againstDepartures)
         .or(() -> errors.stream().findFirst().filter(failures::isInTest).flatMap(this::repeat))
         .or(() -> began.map(steps::readLog))
-        .or(() -> lookup.map(any -> say(SlowLookup.ADVICE)))
+        .or(() -> lookup.map(_ -> say(SlowLookup.ADVICE)))
         .or(() -> NextSteps.limitCheck(faults))
         .or(() -> NextSteps.firstAdvice(warnings))
         .orElseGet(() -> symptoms.hasOwnLimits() ? steps.search() : NextSteps.ADD_LIMITS);
@@ -154,7 +154,7 @@ public final class NextStepChooser {
   private Optional<List<Line>> firstRow(Breach worst) {
     Breach wrong = symptoms.breaches().worstOfErrorsOrData().orElse(worst);
     Optional<ErrorGroup> error =
-        symptoms.errors().stream().findFirst().filter(any -> wrong.topic() == Topic.ERRORS);
+        symptoms.errors().stream().findFirst().filter(_ -> wrong.topic() == Topic.ERRORS);
     Kind kind = wrong.result().kind();
     boolean isInLog =
         kind == Kind.CHECK_RATE
@@ -244,7 +244,7 @@ public final class NextStepChooser {
 
   private Optional<List<Line>> againstMeasuredCause() {
     return NextSteps.firstAdvice(symptoms.warnings(symptoms::isCause))
-        .or(() -> Remedies.of(Remedies.causes(report)).filter(any -> symptoms.isSlow()))
+        .or(() -> Remedies.of(Remedies.causes(report)).filter(_ -> symptoms.isSlow()))
         .or(() -> row(symptoms.isLimitedByClient(), CHANGE_CLIENT));
   }
 
@@ -296,7 +296,7 @@ public final class NextStepChooser {
         Collections.min(List.of(MAX_COLD_START, report.rates().loadTime().dividedBy(2)));
     return worst
         .period()
-        .filter(any -> worst.mayBeDueToSlowness() || symptoms.timedOut())
+        .filter(_ -> worst.mayBeDueToSlowness() || symptoms.timedOut())
         .filter(it -> symptoms.isSlow() && it.from().isEmpty() && it.bursts().isEmpty())
         // The period of a threshold with windows is only the first in which it failed.
         .filter(it -> it.recovered() || worst.worst().windowEnd().isEmpty())
@@ -326,7 +326,7 @@ public final class NextStepChooser {
     FailingSeconds seconds = FailingSeconds.of(report, result);
     return failures
         .began(failures.behind(result.faults()), seconds)
-        .or(() -> result.period().map(any -> Duration.ofSeconds(seconds.from())));
+        .or(() -> result.period().map(_ -> Duration.ofSeconds(seconds.from())));
   }
 
   private static Optional<Duration> slowSince(Fault fault) {

@@ -11,7 +11,7 @@ public final class Origins {
   public static Stream<Target> address(String origin) {
     try {
       return Stream.of(Target.of(origin));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return Stream.empty(); // masked, or not an address
     }
   }

@@ -34,50 +34,50 @@ public record ReportedFault(RunReport report, Fault fault, List<Fault> faults) {
 
     static Part of(Fault fault) {
       return switch (fault) {
-        case Fault.ThresholdNotPassed it -> LIMIT;
-        case Fault.EndedByThreshold it -> TESTED;
-        case Fault.EndedWithoutUsers it -> TESTED;
-        case Fault.ThresholdsOmitted it -> TESTED;
-        case Fault.LoadNotGenerated it -> TRUST;
-        case Fault.DronesTooBusy it -> TRUST;
-        case Fault.Disturbance it -> TRUST;
-        case Fault.CpuLimited it -> TRUST;
-        case Fault.ThreadsHeld it -> TRUST;
-        case Fault.ArrivalsDropped it -> TRUST;
-        case Fault.DronesLost it -> TRUST;
-        case Fault.DataMissing it -> TRUST;
-        case Fault.FailuresHidden it -> TRUST;
-        case Fault.Decisive it -> WHY;
-        case Fault.CauseUnknown it -> CAUSE;
+        case Fault.ThresholdNotPassed _ -> LIMIT;
+        case Fault.EndedByThreshold _ -> TESTED;
+        case Fault.EndedWithoutUsers _ -> TESTED;
+        case Fault.ThresholdsOmitted _ -> TESTED;
+        case Fault.LoadNotGenerated _ -> TRUST;
+        case Fault.DronesTooBusy _ -> TRUST;
+        case Fault.Disturbance _ -> TRUST;
+        case Fault.CpuLimited _ -> TRUST;
+        case Fault.ThreadsHeld _ -> TRUST;
+        case Fault.ArrivalsDropped _ -> TRUST;
+        case Fault.DronesLost _ -> TRUST;
+        case Fault.DataMissing _ -> TRUST;
+        case Fault.FailuresHidden _ -> TRUST;
+        case Fault.Decisive _ -> WHY;
+        case Fault.CauseUnknown _ -> CAUSE;
         case Fault.DefaultExceeded it ->
             it.threshold().faults().stream().anyMatch(each -> of(each) == TRUST)
                 ? TRUST
                 : DEFAULT_WARNING;
-        case Fault.StepFailed it -> UNJUDGED;
-        case Fault.IterationsFailed it -> UNJUDGED;
-        case Fault.CheckFailed it -> UNJUDGED;
-        case Fault.Slowdown it -> SERVICE_WARNING;
-        case Fault.Stall it -> SERVICE_WARNING;
-        case Fault.Hang it -> SERVICE_WARNING;
-        case Fault.RequestsRedirected it -> SERVICE_WARNING;
-        case Fault.LoginRefused it -> SERVICE_WARNING;
-        case Fault.ConnectionsLost it -> SERVICE_WARNING;
-        case Fault.ConnectionsEnded it -> SERVICE_WARNING;
-        case Fault.RequestsRetried it -> SERVICE_WARNING;
-        case Fault.DuplicateReplies it -> SERVICE_WARNING;
-        case Fault.IterationsInterrupted it -> WARNING;
-        case Fault.PaceMissed it -> WARNING;
-        case Fault.UsersLeft it -> WARNING;
-        case Fault.RowsUsedUp it -> WARNING;
-        case Fault.DroneApart it -> WARNING;
-        case Fault.PoolWait it -> WARNING;
-        case Fault.RequestsQueued it -> WARNING;
-        case Fault.ScenarioNotRun it -> WARNING;
-        case Fault.NoSteps it -> WARNING;
-        case Fault.UnknownExemption it -> WARNING;
-        case Fault.CallsNotRecorded it -> WARNING;
-        case Fault.TooManyNames it -> WARNING;
-        case Fault.SeveralAddresses it -> WARNING;
+        case Fault.StepFailed _ -> UNJUDGED;
+        case Fault.IterationsFailed _ -> UNJUDGED;
+        case Fault.CheckFailed _ -> UNJUDGED;
+        case Fault.Slowdown _ -> SERVICE_WARNING;
+        case Fault.Stall _ -> SERVICE_WARNING;
+        case Fault.Hang _ -> SERVICE_WARNING;
+        case Fault.RequestsRedirected _ -> SERVICE_WARNING;
+        case Fault.LoginRefused _ -> SERVICE_WARNING;
+        case Fault.ConnectionsLost _ -> SERVICE_WARNING;
+        case Fault.ConnectionsEnded _ -> SERVICE_WARNING;
+        case Fault.RequestsRetried _ -> SERVICE_WARNING;
+        case Fault.DuplicateReplies _ -> SERVICE_WARNING;
+        case Fault.IterationsInterrupted _ -> WARNING;
+        case Fault.PaceMissed _ -> WARNING;
+        case Fault.UsersLeft _ -> WARNING;
+        case Fault.RowsUsedUp _ -> WARNING;
+        case Fault.DroneApart _ -> WARNING;
+        case Fault.PoolWait _ -> WARNING;
+        case Fault.RequestsQueued _ -> WARNING;
+        case Fault.ScenarioNotRun _ -> WARNING;
+        case Fault.NoSteps _ -> WARNING;
+        case Fault.UnknownExemption _ -> WARNING;
+        case Fault.CallsNotRecorded _ -> WARNING;
+        case Fault.TooManyNames _ -> WARNING;
+        case Fault.SeveralAddresses _ -> WARNING;
         case Fault.Message it -> it.topic() == Fault.Topic.LAG ? TRUST : WARNING;
       };
     }
@@ -97,7 +97,7 @@ public record ReportedFault(RunReport report, Fault fault, List<Fault> faults) {
       case Fault.ThresholdNotPassed it ->
           new Breach(report, it.threshold())
               .inFull(ThresholdWording.explanation(it.threshold(), faults));
-      case Fault.DefaultExceeded it -> FaultWording.text(faults);
+      case Fault.DefaultExceeded _ -> FaultWording.text(faults);
       default -> new FaultWording(report.drones().size()).sentence(fault).text();
     };
   }

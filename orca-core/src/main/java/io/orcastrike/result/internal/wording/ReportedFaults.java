@@ -33,8 +33,8 @@ public final class ReportedFaults {
     switch (fault) {
       case Fault.ThresholdNotPassed it -> addThresholds(it);
       case Fault.DefaultExceeded it -> addDefault(it);
-      case Fault.DataMissing it when isLossReported() -> {}
-      case Fault.ThresholdsOmitted it -> {} // reported with what was tested
+      case Fault.DataMissing _ when isLossReported() -> {}
+      case Fault.ThresholdsOmitted _ -> {} // reported with what was tested
       case Fault.Decisive it -> reasons.add(new ReportedFault(report, it));
       default -> warnings.add(new ReportedFault(report, fault));
     }

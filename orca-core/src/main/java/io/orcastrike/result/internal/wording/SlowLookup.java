@@ -42,7 +42,7 @@ record SlowLookup(Duration length) {
         breach.result().period().filter(it -> it.bursts().isEmpty()).flatMap(FailurePeriod::until);
     boolean isOfWaits =
         breach.hasFailed(Breach.Topic.SPEED) || breach.hasFailed(Breach.Topic.ERRORS);
-    return end.filter(any -> isOfWaits)
+    return end.filter(_ -> isOfWaits)
         .flatMap(time -> of(breach.report()).filter(it -> it.lastedUntil(time)))
         .filter(
             it ->

@@ -100,7 +100,7 @@ public final class ThresholdWording {
   /** Words a remark on a threshold of some kind and subject. */
   public static String remark(Kind kind, String subject, Remark remark) {
     return switch (remark) {
-      case Remark.NotMeasured it ->
+      case Remark.NotMeasured _ ->
           switch (kind) {
             case SLOWDOWN -> "no step succeeded often enough to compare its times";
             case INTERRUPTED -> "no iteration has ended";
@@ -111,24 +111,24 @@ public final class ThresholdWording {
                     + " warnings. Some counters appear only with their first event";
             default -> "nothing was measured for this metric";
           };
-      case Remark.NoNamedRequest it -> "no named request was measured";
-      case Remark.NamesMerged it -> "one of the names that were merged could have failed it";
-      case Remark.NeverCounted it -> "never counted";
-      case Remark.HeldUntilUsersLeft it -> "the minimum was met only until the users left";
-      case Remark.DataMissing it ->
+      case Remark.NoNamedRequest _ -> "no named request was measured";
+      case Remark.NamesMerged _ -> "one of the names that were merged could have failed it";
+      case Remark.NeverCounted _ -> "never counted";
+      case Remark.HeldUntilUsersLeft _ -> "the minimum was met only until the users left";
+      case Remark.DataMissing _ ->
           kind == Kind.COST
               ? "it includes the cost of iterations that were not reported"
               : "missing data could change the result";
-      case Remark.CostUnknown it ->
+      case Remark.CostUnknown _ ->
           "this cost is unknown; check any warnings of the probes, and run much"
               + " longer than an iteration, or without a warm-up";
-      case Remark.TooClose it ->
+      case Remark.TooClose _ ->
           "it is too close to the limit to tell; run longer, or without a warm-up";
-      case Remark.NothingWritten it -> "nothing was written; call write(...) in a scenario";
-      case Remark.NothingAcknowledged it -> "no write was acknowledged";
-      case Remark.NoOwnMark it ->
+      case Remark.NothingWritten _ -> "nothing was written; call write(...) in a scenario";
+      case Remark.NothingAcknowledged _ -> "no write was acknowledged";
+      case Remark.NoOwnMark _ ->
           "no user saw their own mark, so the test could not have noticed a leak";
-      case Remark.RampsJudged it ->
+      case Remark.RampsJudged _ ->
           "every window of the load is judged, so leave ramps out with warmUp(...) and until(...)";
       case Remark.UnknownName it -> notRecorded(kind, subject, it);
       case Remark.FewValues it ->

@@ -147,7 +147,7 @@ public record Trust(RunReport report) {
         .flatMap(drone -> drone.lag(100).stream())
         .max(Duration::compareTo)
         .filter(lag -> lag.toMillis() > 0)
-        .filter(any -> matters && report.faults(Fault.DroneSuspended.class).isEmpty())
+        .filter(_ -> matters && report.faults(Fault.DroneSuspended.class).isEmpty())
         .map(
             lag ->
                 "%s was up to %s late%s"

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("slow")
 class CleanupTest {
   private static final LoadTest TEST =
-      parameters -> {
+      _ -> {
         throw new UnsupportedOperationException();
       };
 

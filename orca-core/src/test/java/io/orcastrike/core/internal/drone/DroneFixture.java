@@ -22,7 +22,7 @@ public final class DroneFixture {
         .loader(loader)
         .clock(clock)
         .timing(ProtocolTiming.IN_PROCESS)
-        .secrets(secret -> Optional.empty())
+        .secrets(_ -> Optional.empty())
         .warmUp(new DroneWarmUp(clock, JvmWarmUp.CODE))
         .limits(DroneLimits.NONE);
   }

@@ -77,7 +77,7 @@ class DroneWarmUpTest {
   void runsOneClientIterationForLowRates() throws InterruptedException {
     Duration length = warmUp.clientLength(plan(5));
 
-    warmUp.warm(runner -> runner.run(it -> touched.incrementAndGet(), length));
+    warmUp.warm(runner -> runner.run(_ -> touched.incrementAndGet(), length));
 
     assertThat(touched).hasValue(1);
     assertThat(clock.asked()).isZero();
@@ -88,7 +88,7 @@ class DroneWarmUpTest {
     DroneWarmUp disabled = new DroneWarmUp(clock, JvmWarmUp.NONE);
     disabled.warm(plan(100));
     disabled.rest(plan(100));
-    disabled.warm(runner -> runner.run(it -> touched.incrementAndGet(), Duration.ZERO));
+    disabled.warm(runner -> runner.run(_ -> touched.incrementAndGet(), Duration.ZERO));
 
     assertThat(touched).hasValue(0);
     assertThat(clock.asked()).isZero();
@@ -101,8 +101,8 @@ class DroneWarmUpTest {
     Semaphore stuck = new Semaphore(0);
     CountDownLatch next = new CountDownLatch(1);
     try {
-      impatient.warm(runner -> stuck.acquireUninterruptibly());
-      impatient.warm(runner -> next.countDown());
+      impatient.warm(_ -> stuck.acquireUninterruptibly());
+      impatient.warm(_ -> next.countDown());
 
       next.await();
       assertThat(Thread.currentThread().isInterrupted()).isFalse();
@@ -119,7 +119,7 @@ class DroneWarmUpTest {
         .isThrownBy(
             () ->
                 warmUp.warm(
-                    runner -> {
+                    _ -> {
                       throw failure;
                     }))
         .withMessage("warm-up failed: java.io.IOException: no loopback")
@@ -130,7 +130,7 @@ class DroneWarmUpTest {
     return RunPlan.of(
         Plan.named("plan")
             .load("load", arrivalRate(perSecond(rate)).hold(Duration.ofSeconds(10)))
-            .scenario("touched", it -> touched.incrementAndGet())
+            .scenario("touched", _ -> touched.incrementAndGet())
             .build(),
         new PlanOverrides(0, 1, Optional.empty()),
         DroneWarmUpTest.class.getClassLoader());

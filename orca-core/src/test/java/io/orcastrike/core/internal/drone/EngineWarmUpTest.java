@@ -74,6 +74,6 @@ class EngineWarmUpTest {
   }
 
   private RunPlan plan(LoadProfile profile) {
-    return Plans.runPlan(Plans.of(profile, iteration -> touched.incrementAndGet()));
+    return Plans.runPlan(Plans.of(profile, _ -> touched.incrementAndGet()));
   }
 }

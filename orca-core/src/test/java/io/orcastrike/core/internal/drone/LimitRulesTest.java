@@ -31,7 +31,7 @@ class LimitRulesTest {
   private static Plan.Builder plan(LoadProfile... profiles) {
     Plan.Builder plan = Plan.named("plan");
     for (int i = 0; i < profiles.length; i++) {
-      plan.load("load " + i, profiles[i]).scenario("scenario", it -> {});
+      plan.load("load " + i, profiles[i]).scenario("scenario", _ -> {});
     }
     return plan;
   }
@@ -58,7 +58,7 @@ class LimitRulesTest {
     Plan.Builder plan = plan(journeys);
     plan.load("later", arrivalRate(perSecond(1)).hold(Duration.ofHours(3)).grace(MINUTE))
         .startAfter("load 0")
-        .scenario("scenario", it -> {});
+        .scenario("scenario", _ -> {});
 
     assertThat(LimitRules.applied(DroneLimits.NONE, shaped(plan, 1), List.of()).maxDuration())
         .as("the last request of a journey has a grace period of its own")

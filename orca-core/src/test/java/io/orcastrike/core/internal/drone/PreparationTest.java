@@ -32,14 +32,14 @@ class PreparationTest {
   private static final class Shop implements LoadTest {
     @Override
     public Plan plan(Parameters parameters) {
-      return Plan.named("shop").load("load", iterations(1)).scenario("one", it -> {}).build();
+      return Plan.named("shop").load("load", iterations(1)).scenario("one", _ -> {}).build();
     }
   }
 
   @Test
   void parsesRowsOnlyForAnAllowedTest() {
     TestLoader refusing =
-        address -> {
+        _ -> {
           throw new TestNotFoundException("not allowed");
         };
 

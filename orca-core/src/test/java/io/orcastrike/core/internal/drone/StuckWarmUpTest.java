@@ -31,12 +31,12 @@ class StuckWarmUpTest {
   private final class StuckClient implements LoadTest {
     @Override
     public Plan plan(Parameters parameters) {
-      return Plan.named("stuck").load("load", iterations(1)).scenario("one", it -> {}).build();
+      return Plan.named("stuck").load("load", iterations(1)).scenario("one", _ -> {}).build();
     }
 
     @Override
     public void prepare(DroneContext drone) throws InterruptedException {
-      ClientContext.of(drone).warmUp(runner -> stuck.acquireUninterruptibly());
+      ClientContext.of(drone).warmUp(_ -> stuck.acquireUninterruptibly());
     }
   }
 

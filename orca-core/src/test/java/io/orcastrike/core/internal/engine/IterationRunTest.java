@@ -37,7 +37,7 @@ class IterationRunTest {
     for (Throwable thrown :
         List.of(
             new IOException("x"), new IllegalStateException("x"), new StackOverflowError("x"))) {
-      MetricsSnapshot snapshot = run(it -> sneak(thrown));
+      MetricsSnapshot snapshot = run(_ -> sneak(thrown));
 
       assertThat(Counts.of(snapshot, 0).checkBalance().failed()).isEqualTo(1);
       assertThat(snapshot.errors())
@@ -53,7 +53,7 @@ class IterationRunTest {
   void countsFailureWhenExceptionAccessorsThrow() {
     MetricsSnapshot snapshot =
         run(
-            it -> {
+            _ -> {
               throw new RuntimeException() {
                 private static final long serialVersionUID = 1L;
 

@@ -78,7 +78,7 @@ class PausesTest {
 
   @Test
   void goesOnIfAnEventLoopIsBlocked() throws InterruptedException {
-    loops.add(task -> {});
+    loops.add(_ -> {});
     List<Thread> users = List.of(pause(1_000), pause(1_010), pause(1_020));
 
     at(1_250);
@@ -129,7 +129,7 @@ class PausesTest {
                 while (true) {
                   real.pause(System.nanoTime(), 0);
                 }
-              } catch (InterruptedException e) {
+              } catch (InterruptedException _) {
                 ended.add(0L);
               }
             });
@@ -145,7 +145,7 @@ class PausesTest {
                   try {
                     pauses.pause(begin, millis * MILLI);
                     ended.add(millis);
-                  } catch (InterruptedException e) {
+                  } catch (InterruptedException _) {
                     ended.add(-millis);
                   }
                 });

@@ -85,7 +85,7 @@ class TimerProbeTest {
     AtomicInteger tasks = new AtomicInteger();
     EventLoops loops = new EventLoops();
     loops.add(
-        task -> {
+        _ -> {
           if (tasks.incrementAndGet() > 1) {
             throw new IllegalStateException("closed");
           }
@@ -114,7 +114,7 @@ class TimerProbeTest {
     MetricsRecorder recorder = new MetricsRecorder(from, Set.of(), text -> text);
     EventLoops loops = new EventLoops();
     loops.add(
-        task -> {
+        _ -> {
           throw new IllegalStateException("closed");
         });
     loops.add(

@@ -51,7 +51,7 @@ class TracingTest {
   private void call(Iteration it) {
     ClientIteration.of(it)
         .traceparent()
-        .ifPresent(value -> sent.computeIfAbsent(it.number(), n -> new ArrayList<>()).add(value));
+        .ifPresent(value -> sent.computeIfAbsent(it.number(), _ -> new ArrayList<>()).add(value));
   }
 
   @Test

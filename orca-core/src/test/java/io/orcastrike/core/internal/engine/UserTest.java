@@ -190,7 +190,7 @@ class UserTest {
 
   private Basket take(Iteration it) {
     Basket basket = it.userState(this, () -> new Basket("basket of " + it.user()));
-    baskets.computeIfAbsent(it.user(), any -> new CopyOnWriteArrayList<>()).add(basket);
+    baskets.computeIfAbsent(it.user(), _ -> new CopyOnWriteArrayList<>()).add(basket);
     return basket;
   }
 }

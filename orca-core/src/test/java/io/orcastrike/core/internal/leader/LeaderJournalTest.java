@@ -77,7 +77,7 @@ class LeaderJournalTest {
   private JournalWriter log = new NotingLog();
   private RunSinks sinks = new RunSinks(List.of(), Optional.empty());
   @TempDir Path folder;
-  private Predicate<Event> stopsAt = event -> false;
+  private Predicate<Event> stopsAt = _ -> false;
   private Leader leader;
 
   private enum What {
@@ -100,7 +100,7 @@ class LeaderJournalTest {
     @Override
     void append(JournalEntry entry) {
       switch (entry) {
-        case JournalEntry.RunStarted unused ->
+        case JournalEntry.RunStarted _ ->
             assertThat(events).noneMatch(it -> it.what() == What.WRITTEN);
         case JournalEntry.LoggedMessage said ->
             note(said.envelope().header().sender(), said.envelope().message());
@@ -203,7 +203,7 @@ class LeaderJournalTest {
             .max(DRONES)
             .build();
     TestLifecycle test =
-        TestLifecycle.load(loader.find(loader.name()), options, secret -> Optional.empty());
+        TestLifecycle.load(loader.find(loader.name()), options, _ -> Optional.empty());
     leader =
         new Leader(
             "run",
@@ -218,7 +218,7 @@ class LeaderJournalTest {
             log,
             sinks,
             new RunProbes(List.of(), clock, Set.of(), 0, text -> text),
-            names -> {});
+            _ -> {});
     List<Drone> drones = new ArrayList<>();
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < DRONES; i++) {

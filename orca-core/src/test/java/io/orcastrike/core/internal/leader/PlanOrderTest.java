@@ -19,10 +19,10 @@ class PlanOrderTest {
       PlanOrder.of(
           Plan.named("shop")
               .load("shoppers", users(1).hold(ofSeconds(1)))
-              .scenario("pay", it -> {})
-              .scenario("browse", it -> {})
+              .scenario("pay", _ -> {})
+              .scenario("browse", _ -> {})
               .load("back office", users(1).hold(ofSeconds(1)))
-              .scenario("export", it -> {})
+              .scenario("export", _ -> {})
               .build(),
           Comparator.comparing(SeriesKey::step));
 

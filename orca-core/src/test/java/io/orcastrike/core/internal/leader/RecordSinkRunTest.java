@@ -78,7 +78,7 @@ class RecordSinkRunTest {
   @Test
   void deliversStoredRecordsToSink() throws Exception {
     NotedRecordSink sink = noted(new NotedRecordSink());
-    Run run = script.run().drones(2).results(runId -> folder).sink(sink).start();
+    Run run = script.run().drones(2).results(_ -> folder).sink(sink).start();
     RunReport report = run.await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(sink.order()).containsExactly("started", "recorded", "ended", "closed");
@@ -221,7 +221,7 @@ class RecordSinkRunTest {
     sink.required = true;
     sink.complete = false;
 
-    Run run = script.run().results(runId -> folder).sink(sink).start();
+    Run run = script.run().results(_ -> folder).sink(sink).start();
     run.await();
 
     assertThat(run.deliveries().failed()).isTrue();
@@ -234,7 +234,7 @@ class RecordSinkRunTest {
     ClassPathLoader loader =
         new ClassPathLoader(
             () ->
-                parameters ->
+                _ ->
                     Script.plan(
                         iterations(10).users(1),
                         it -> it.step("wait", () -> it.pause(Duration.ofMillis(20)))));
@@ -243,12 +243,12 @@ class RecordSinkRunTest {
       Clock clock = new FreezeProofClock();
       RunReport first;
       Path copy = folder.resolve("copy");
-      try (SwarmDrone drone = Orca.drone(loader, swarm).name("a").clock(clock).start()) {
+      try (SwarmDrone _ = Orca.drone(loader, swarm).name("a").clock(clock).start()) {
         first =
             Orca.test(loader, loader.name())
                 .on(swarm)
                 .clock(clock)
-                .results(runId -> folder)
+                .results(_ -> folder)
                 .maxLag(Duration.ofHours(1))
                 .sink(new CopyOfTheJournal(folder, copy))
                 .start()

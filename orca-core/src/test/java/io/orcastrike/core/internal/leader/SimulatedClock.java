@@ -93,7 +93,7 @@ final class SimulatedClock implements Clock {
   /** Looks twice, because a thread may wake one that has already been looked at. */
   private boolean staysIdle(DroneLoad load) {
     long before = readings.get();
-    return IntStream.range(0, 2).allMatch(look -> isIdle(load)) && readings.get() == before;
+    return IntStream.range(0, 2).allMatch(_ -> isIdle(load)) && readings.get() == before;
   }
 
   private boolean isIdle(DroneLoad load) {

@@ -111,7 +111,7 @@ public final class SimulatedRun {
         RunPlan.of(
             given, new PlanOverrides(0, 1, Optional.empty()), SimulatedRun.class.getClassLoader());
     List<String> names = IntStream.rangeClosed(1, drones).mapToObj(i -> "drone-" + i).toList();
-    RunResults results = new RunResults(() -> plan, names, Duration.ZERO, second -> {});
+    RunResults results = new RunResults(() -> plan, names, Duration.ZERO, _ -> {});
     for (Inspection.PlannedDisruption each : plan.disruptions()) { // the scenarios play their part
       for (var state :
           List.of(DisruptionResult.State.UNFINISHED, DisruptionResult.State.RETURNED)) {
@@ -162,7 +162,7 @@ public final class SimulatedRun {
         plan.duration(),
         Progress.State.RUNNING,
         false,
-        drone -> true,
+        _ -> true,
         List.of());
   }
 
@@ -186,7 +186,7 @@ public final class SimulatedRun {
         new IterationBalance(
             plan,
             results.aggregation().drones().stream().map(DroneAggregator::sums).toList(),
-            drone -> true,
+            _ -> true,
             lasts,
             List.of());
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class TestLifecycleTest {
   @Test
   void findsNoSetUpOrTearDownInATestWithOnlyAPlan() {
-    LoadTest test = parameters -> Plan.named("plain").build();
+    LoadTest test = _ -> Plan.named("plain").build();
 
     assertThat(TestLifecycle.hasSetUpOrTearDown(test.getClass())).isFalse();
   }

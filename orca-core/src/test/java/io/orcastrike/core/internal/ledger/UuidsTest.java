@@ -60,14 +60,14 @@ class UuidsTest {
   void areFoundInEitherCaseButOtherwiseOnlyAsWritten() {
     WriteRecorder recorder = new WriteRecorder(IDS, 10);
     WriteRecorder.Log log = recorder.log(ORDERS);
-    IntStream.range(0, 12).forEach(i -> log.end(log.attempt(0), true, false));
+    IntStream.range(0, 12).forEach(_ -> log.end(log.attempt(0), true, false));
     WriteHistory history = new WriteHistory(IDS.ledgers(), 11, 1 << 30);
     history.add(10, recorder.cut(true));
     String start = IDS.series("orders", 10).start();
     List<String> unexpected =
         List.of(log.id(12), start, start + "b", start + "+0000000000b", start + "f".repeat(20));
 
-    LedgerReading reading = history.reading("orders", IDS, drone -> true, id -> id);
+    LedgerReading reading = history.reading("orders", IDS, _ -> true, id -> id);
     IntStream.range(0, 11).mapToObj(log::id).forEach(reading);
     reading.accept(log.id(10).toUpperCase(Locale.ROOT));
     unexpected.forEach(reading);

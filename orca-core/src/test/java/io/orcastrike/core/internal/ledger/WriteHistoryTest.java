@@ -97,7 +97,7 @@ class WriteHistoryTest {
 
   private LedgerResult read(boolean isComplete, String... more) {
     LedgerReading reading =
-        history.reading(ORDERS, IDS, drone -> isComplete, id -> id.replace("hunter2", "***"));
+        history.reading(ORDERS, IDS, _ -> isComplete, id -> id.replace("hunter2", "***"));
     model.forEach((id, write) -> Collections.nCopies(write.copies(), id).forEach(reading));
     Arrays.stream(more).forEach(reading);
     return reading.result(1);
@@ -164,7 +164,7 @@ class WriteHistoryTest {
       history = history(1 << 30);
       for (int drone = 0; drone < TEAM; drone++) {
         List<Writes> parts = writeRandomly(drone, random.nextInt(200), 1 + seed % 20, random);
-        parts.addAll(parts.stream().filter(part -> random.nextBoolean()).toList());
+        parts.addAll(parts.stream().filter(_ -> random.nextBoolean()).toList());
         Collections.shuffle(parts, random);
         history.add(drone, parts);
       }
@@ -222,8 +222,8 @@ class WriteHistoryTest {
     Plan plan =
         Plan.named("shop")
             .load("buyers", LoadProfile.iterations(1))
-            .scenario("buy", it -> {})
-            .verify(Ledger.named(ORDERS), Duration.ZERO, (run, found) -> {})
+            .scenario("buy", _ -> {})
+            .verify(Ledger.named(ORDERS), Duration.ZERO, (_, _) -> {})
             .build();
     Codec codec = new Codec();
     DroneMessageReader leader = new DroneMessageReader(codec, plan);
@@ -382,7 +382,7 @@ class WriteHistoryTest {
         history.add(0, recorder.cut(false));
       }
       history.add(0, recorder.cut(true));
-      LedgerReading reading = history.reading(ORDERS, IDS, drone -> true, id -> id);
+      LedgerReading reading = history.reading(ORDERS, IDS, _ -> true, id -> id);
       writers.stream()
           .map(writer -> writer.thenAcceptAsync(ids -> ids.forEach(reading), threads))
           .toList()

@@ -33,7 +33,7 @@ class ArrivalLoadTest {
 
   @Test
   void startsWhenDueAndNeverEarly() {
-    Bench bench = Bench.started(Plans.of(TEN, it -> begun.incrementAndGet()));
+    Bench bench = Bench.started(Plans.of(TEN, _ -> begun.incrementAndGet()));
 
     for (int n = 0; n < 10; n++) {
       int before = n;
@@ -84,7 +84,7 @@ class ArrivalLoadTest {
         Bench.started(
             Plans.of(
                 TEN.maxInFlight(3, WhenFull.DROP),
-                it -> {
+                _ -> {
                   begun.incrementAndGet();
                   target.acquire();
                 }));
@@ -109,7 +109,7 @@ class ArrivalLoadTest {
                     .hold(Duration.ofSeconds(1))
                     .maxInFlight(5, WhenFull.DROP)
                     .grace(Duration.ZERO),
-                it -> target.acquire()),
+                _ -> target.acquire()),
             1,
             3);
     bench.load.start();
@@ -125,7 +125,7 @@ class ArrivalLoadTest {
         Bench.started(
             Plans.of(
                 TEN.maxInFlight(1, WhenFull.QUEUE),
-                it -> {
+                _ -> {
                   begun.incrementAndGet();
                   target.acquire();
                 }));
@@ -150,7 +150,7 @@ class ArrivalLoadTest {
   void countsArrivalsStillQueuedAtEndAsDropped() {
     for (boolean stop : new boolean[] {true, false}) {
       Bench bench =
-          Bench.started(Plans.of(TEN.maxInFlight(1, WhenFull.QUEUE), it -> target.acquire()));
+          Bench.started(Plans.of(TEN.maxInFlight(1, WhenFull.QUEUE), _ -> target.acquire()));
       bench.at(0).until(() -> bench.load.inFlight() == 1);
       if (stop) {
         bench.at(450);
@@ -171,7 +171,7 @@ class ArrivalLoadTest {
   @Test
   void reportsGeneratorLagForQueueBelowLimit() {
     Bench bench =
-        Bench.started(Plans.of(TEN.maxInFlight(5, WhenFull.QUEUE), it -> begun.incrementAndGet()));
+        Bench.started(Plans.of(TEN.maxInFlight(5, WhenFull.QUEUE), _ -> begun.incrementAndGet()));
     bench.at(0).until(() -> begun.get() == 1 && bench.load.inFlight() == 0);
     // The pacer sleeps through three due times, as if the drone had stood still.
     bench.at(390).until(() -> begun.get() == 4);
@@ -184,7 +184,7 @@ class ArrivalLoadTest {
   @Test
   void catchesUpOneSecondAndDropsOlderArrivals() {
     ArrivalRate long10 = arrivalRate(perSecond(10)).hold(Duration.ofSeconds(4));
-    Bench bench = Bench.started(Plans.of(long10, it -> begun.incrementAndGet()));
+    Bench bench = Bench.started(Plans.of(long10, _ -> begun.incrementAndGet()));
     bench.at(0).until(() -> begun.get() == 1);
     bench.at(2_550).until(() -> begun.get() == 11);
     bench.load.stop();
@@ -197,7 +197,7 @@ class ArrivalLoadTest {
   @Test
   void dropsArrivalsDueBeforeDroneWasNotified() {
     ArrivalRate twoSeconds = arrivalRate(perSecond(10)).hold(Duration.ofSeconds(2));
-    Bench bench = new Bench(Plans.of(twoSeconds, it -> begun.incrementAndGet()), 0, 1);
+    Bench bench = new Bench(Plans.of(twoSeconds, _ -> begun.incrementAndGet()), 0, 1);
     bench.clock.set(bench.t0 + 1_250 * Bench.MILLI);
     bench.load.start();
     // What is late by a second at most is made good.
@@ -211,7 +211,7 @@ class ArrivalLoadTest {
 
   @Test
   void startsLateArrivalsDueBeforeEnd() {
-    Bench bench = Bench.started(Plans.of(TEN, it -> begun.incrementAndGet()));
+    Bench bench = Bench.started(Plans.of(TEN, _ -> begun.incrementAndGet()));
     bench.at(0).until(() -> begun.get() == 1);
     bench.at(1_000);
 
@@ -245,7 +245,7 @@ class ArrivalLoadTest {
 
   @Test
   void countsWarmUpSeparately() {
-    Bench bench = Bench.started(Plans.of(TEN.warmUp(Duration.ofMillis(300)), it -> {}));
+    Bench bench = Bench.started(Plans.of(TEN.warmUp(Duration.ofMillis(300)), _ -> {}));
     bench.at(1_000);
     MetricsSnapshot snapshot = bench.ended();
 
@@ -270,7 +270,7 @@ class ArrivalLoadTest {
         Bench.started(
             Plans.of(
                 TEN,
-                it -> {
+                _ -> {
                   begun.incrementAndGet();
                   target.acquire();
                 }));

@@ -75,7 +75,7 @@ class EndOfLoadTest {
 
   @Test
   void abortInterruptsRunningIterations() {
-    Bench bench = Bench.started(Plans.of(ONE, it -> hang()));
+    Bench bench = Bench.started(Plans.of(ONE, _ -> hang()));
     bench.at(0).until(() -> begun.get() == 1);
     bench.load.abort();
     MetricsSnapshot snapshot = bench.ended();
@@ -146,11 +146,11 @@ class EndOfLoadTest {
         Bench.started(
             Plans.of(
                 ONE,
-                it -> {
+                _ -> {
                   for (int i = 0; i < 3; i++) {
                     try {
                       hang();
-                    } catch (InterruptedException e) {
+                    } catch (InterruptedException _) {
                       // As careless code does.
                     }
                   }
@@ -167,9 +167,9 @@ class EndOfLoadTest {
     Plan plan =
         Plan.named("plan")
             .load("short", ONE)
-            .scenario("s", it -> shortBegun.incrementAndGet())
+            .scenario("s", _ -> shortBegun.incrementAndGet())
             .load("long", users(1).hold(Duration.ofSeconds(3)).pacing(Duration.ofSeconds(1)))
-            .scenario("s", it -> begun.incrementAndGet())
+            .scenario("s", _ -> begun.incrementAndGet())
             .build();
     Bench bench = Bench.started(plan);
     bench
@@ -186,7 +186,7 @@ class EndOfLoadTest {
 
   @Test
   void startsNothingWhenAbortedBeforeTheStart() {
-    Bench bench = Bench.started(Plans.of(ONE, it -> begun.incrementAndGet()));
+    Bench bench = Bench.started(Plans.of(ONE, _ -> begun.incrementAndGet()));
     bench.load.abort();
 
     Counts counts = bench.counts().checkBalance();

@@ -101,7 +101,7 @@ class FeedersTest {
     Plan plan =
         Plan.named("plan")
             .load("load", HUNDRED)
-            .scenario("fed", it -> {})
+            .scenario("fed", _ -> {})
             .feed(orders)
             .feed(enough)
             .feed(tooFew)
@@ -146,7 +146,7 @@ class FeedersTest {
     given.forEach(row -> counts.merge(row, 1, Integer::sum));
     assertThat(counts)
         .hasSize(10)
-        .allSatisfy((row, count) -> assertThat(count).isBetween(850, 1_150));
+        .allSatisfy((_, count) -> assertThat(count).isBetween(850, 1_150));
     assertThat(given(schedule(many, feeder), feeder)).isEqualTo(given);
   }
 
@@ -250,7 +250,7 @@ class FeedersTest {
   private static List<Schedule> sharing(Feeder<?> feeder, LoadProfile... profiles) {
     Plan.Builder plan = Plan.named("plan");
     for (int i = 0; i < profiles.length; i++) {
-      plan = plan.load("load " + i, profiles[i]).scenario("fed", it -> {}).feed(feeder);
+      plan = plan.load("load " + i, profiles[i]).scenario("fed", _ -> {}).feed(feeder);
     }
     return Plans.runPlan(plan.build()).schedules();
   }
@@ -271,7 +271,7 @@ class FeedersTest {
 
   private static Schedule schedule(LoadProfile profile, Feeder<?> feeder) {
     Plan plan =
-        Plan.named("plan").load("load", profile).scenario("fed", it -> {}).feed(feeder).build();
+        Plan.named("plan").load("load", profile).scenario("fed", _ -> {}).feed(feeder).build();
     return Plans.runPlan(plan).schedules().get(0);
   }
 
@@ -279,11 +279,11 @@ class FeedersTest {
     Plan plan =
         Plan.named("plan")
             .load("load", profile)
-            .scenario("fed", 2, it -> {})
+            .scenario("fed", 2, _ -> {})
             .feed(feeder)
-            .scenario("fed too", it -> {})
+            .scenario("fed too", _ -> {})
             .feed(feeder)
-            .scenario("other", it -> {})
+            .scenario("other", _ -> {})
             .build();
     return Plans.runPlan(plan).schedules().get(0);
   }

@@ -77,7 +77,7 @@ class HoldTest {
             .load("listeners", iterations(2).users(2))
             .scenario("listen", this::hold)
             .load("senders", arrivalRate(perSecond(1)).hold(ofSeconds(3)))
-            .scenario("send", it -> {})
+            .scenario("send", _ -> {})
             .build();
 
     assertHeldUntil(3_000, holding(2, plan));

@@ -49,7 +49,7 @@ class JourneyTest {
                   });
               it.step("Shop > Pay", () -> 1);
               it.recordPhase("Shop > Pay", "database", ofMillis(1));
-              it.poll("paid", ofMillis(1), ofSeconds(1), () -> 1, result -> true);
+              it.poll("paid", ofMillis(1), ofSeconds(1), () -> 1, _ -> true);
             });
 
     assertThat(series)
@@ -243,7 +243,7 @@ class JourneyTest {
                       ofMinutes(5),
                       attempts::incrementAndGet,
                       n -> n == 2);
-                  it.poll("job", ofMinutes(1), ofMinutes(5), () -> 1, n -> false);
+                  it.poll("job", ofMinutes(1), ofMinutes(5), () -> 1, _ -> false);
                 }));
     awaitPause(bench.at(0), millis);
     awaitPause(bench.at(1_000).until(bench.load::isStopped).at(millis), millis + 60_000);

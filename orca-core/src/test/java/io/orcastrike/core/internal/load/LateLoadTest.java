@@ -25,9 +25,9 @@ class LateLoadTest {
   private static Plan.Builder two(LoadProfile first, LoadProfile second) {
     return Plan.named("plan")
         .load("first", first)
-        .scenario("a", it -> {})
+        .scenario("a", _ -> {})
         .load("second", second)
-        .scenario("b", it -> {});
+        .scenario("b", _ -> {});
   }
 
   @Test

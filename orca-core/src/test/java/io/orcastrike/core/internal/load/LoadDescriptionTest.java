@@ -69,10 +69,10 @@ class LoadDescriptionTest {
     Plan plan =
         Plan.named("plan")
             .load("seed", iterations(1))
-            .scenario("fill", it -> {})
+            .scenario("fill", _ -> {})
             .load("buyers", users(5).hold(ofSeconds(20)))
             .startAfter("seed")
-            .scenario("buy", it -> {})
+            .scenario("buy", _ -> {})
             .build();
 
     assertThat(describe(plan, UNCHANGED))
@@ -86,7 +86,7 @@ class LoadDescriptionTest {
   }
 
   private static Plan plan(LoadProfile profile) {
-    return Plan.named("plan").load("load", profile).scenario("a", it -> {}).build();
+    return Plan.named("plan").load("load", profile).scenario("a", _ -> {}).build();
   }
 
   private static List<String> describe(Plan plan, PlanOverrides overrides) {

@@ -47,7 +47,7 @@ class LoopingUsersTest {
 
   @Test
   void spreadsFirstStartsOverOneIntervalOfPacing() {
-    start(users(5).hold(ofSeconds(2)).pacing(ofSeconds(1)), it -> {});
+    start(users(5).hold(ofSeconds(2)).pacing(ofSeconds(1)), _ -> {});
 
     for (int i = 0; i < 10; i++) {
       awaitStart(i * 200, i + 1);
@@ -59,7 +59,7 @@ class LoopingUsersTest {
 
   @Test
   void startsLateUserLateWithoutDropsOrCatchingUp() {
-    start(users(1).hold(ofSeconds(4)).pacing(ofMillis(500)), it -> target.acquire());
+    start(users(1).hold(ofSeconds(4)).pacing(ofMillis(500)), _ -> target.acquire());
     bench.at(0).until(target::hasQueuedThreads).at(3_000);
     target.release(3);
     bench.until(() -> starts.size() == 2 && bench.hasLongPause());
@@ -80,7 +80,7 @@ class LoopingUsersTest {
 
   @Test
   void pacesFixedIterationsAndEndsWithTheLast() {
-    start(iterations(3).users(2).pacing(ofSeconds(10)), it -> {});
+    start(iterations(3).users(2).pacing(ofSeconds(10)), _ -> {});
 
     awaitStart(0, 1);
     awaitStart(5_000, 2);
@@ -92,7 +92,7 @@ class LoopingUsersTest {
 
   @Test
   void rampsUpUsersOfFixedIterations() {
-    start(iterations(3).users(3).rampUp(ofSeconds(2)), it -> target.acquire());
+    start(iterations(3).users(3).rampUp(ofSeconds(2)), _ -> target.acquire());
 
     for (int i = 0; i < 3; i++) {
       int users = i + 1;
@@ -123,7 +123,7 @@ class LoopingUsersTest {
             try {
               it.step("page", () -> calls.add("sent"));
               it.pause(ofHours(1));
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
               // as a test does that carries on after any exception
             }
           }
@@ -137,7 +137,7 @@ class LoopingUsersTest {
 
   @Test
   void waitsOneSecondAfterFailureWhileThinkTimeIsUnknown() {
-    start(users(1).hold(ofMillis(2_500)), it -> fail());
+    start(users(1).hold(ofMillis(2_500)), _ -> fail());
 
     for (int i = 0; i < 3; i++) {
       awaitStart(i * 1_000, i + 1);
@@ -152,7 +152,7 @@ class LoopingUsersTest {
 
   @Test
   void countsOnlyTheWaitBeforeStop() {
-    start(users(1).hold(ofHours(1)), it -> fail());
+    start(users(1).hold(ofHours(1)), _ -> fail());
     bench.at(0).until(bench::hasLongPause).at(300).stop();
 
     assertThat(bench.ended().drone().pauses().values())
@@ -201,14 +201,14 @@ class LoopingUsersTest {
 
   @Test
   void doesNotWaitAfterFailureOfFixedIterations() {
-    start(iterations(3), it -> fail());
+    start(iterations(3), _ -> fail());
 
     assertThat(bench.at(0).counts().checkBalance().failed()).isEqualTo(3);
   }
 
   @Test
   void keepsPacingAfterFailure() {
-    start(users(1).hold(ofHours(1)).pacing(ofMillis(200)), it -> fail());
+    start(users(1).hold(ofHours(1)).pacing(ofMillis(200)), _ -> fail());
 
     awaitStart(0, 1);
     awaitStart(200, 2);
@@ -338,7 +338,7 @@ class LoopingUsersTest {
           } finally {
             try {
               target.acquire();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
               calls.add("aborted");
             }
           }
@@ -357,7 +357,7 @@ class LoopingUsersTest {
     Plan plan =
         Plan.named("plan")
             .load("publisher", users(1).hold(ofSeconds(30)))
-            .scenario("publish", it -> {})
+            .scenario("publish", _ -> {})
             .load("subscribers", iterations(1))
             .scenario(
                 "listen",
@@ -394,7 +394,7 @@ class LoopingUsersTest {
         it -> {
           try {
             it.pause(ofHours(1));
-          } catch (InterruptedException e) {
+          } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
           } finally {
             it.step("confirm", () -> target.acquire());
@@ -448,7 +448,7 @@ class LoopingUsersTest {
 
   @Test
   void dropsArrivalsAtDefaultLimitIfTargetHangs() {
-    assertThat(crowd(it -> target.acquire()).dropped())
+    assertThat(crowd(_ -> target.acquire()).dropped())
         .isEqualTo(new IterationTotals.Dropped(500, 0, 0));
   }
 

@@ -20,7 +20,7 @@ class NextTickTest {
 
   @Test
   void waitsForTheEndOfTheWarmUpAndThenOfTheLoad() {
-    Bench bench = start(users(1).hold(ofSeconds(60)).warmUp(ofSeconds(10)), it -> target.acquire());
+    Bench bench = start(users(1).hold(ofSeconds(60)).warmUp(ofSeconds(10)), _ -> target.acquire());
 
     assertThat(nextTickMillis(bench.at(0))).isEqualTo(10_000);
     assertThat(nextTickMillis(bench.at(10_000))).isEqualTo(60_000);
@@ -31,7 +31,7 @@ class NextTickTest {
 
   @Test
   void asksForATickWhenTheLastIterationEnds() throws InterruptedException {
-    Bench bench = start(iterations(1), it -> target.acquire());
+    Bench bench = start(iterations(1), _ -> target.acquire());
     bench.at(0).until(target::hasQueuedThreads);
     assertThat(nextTickMillis(bench)).isPositive();
 
@@ -45,7 +45,7 @@ class NextTickTest {
   @Test
   void asksForTicksWhileARampDownRemovesAUser() throws InterruptedException {
     Bench bench =
-        start(users(2).hold(ofSeconds(1)).rampTo(0, ofSeconds(60)), it -> target.acquire());
+        start(users(2).hold(ofSeconds(1)).rampTo(0, ofSeconds(60)), _ -> target.acquire());
     bench.at(0).until(() -> target.getQueueLength() == 2).at(2_000);
 
     calls.acquire();

@@ -95,7 +95,7 @@ class PartitionTest {
   }
 
   private static Schedule schedule(LoadProfile profile) {
-    return Plans.runPlan(Plans.of(profile, iteration -> {})).schedules().get(0);
+    return Plans.runPlan(Plans.of(profile, _ -> {})).schedules().get(0);
   }
 
   private static List<Long> due(Arrivals arrivals, Partition partition) {

@@ -23,9 +23,9 @@ class PlanPartTest {
   private static Plan.Builder shop(LoadProfile profile) {
     return Plan.named("shop")
         .load("shoppers", profile)
-        .scenario("look", 9, it -> {})
-        .scenario("buy", 1, it -> {})
-        .scenario("off", 0, it -> {});
+        .scenario("look", 9, _ -> {})
+        .scenario("buy", 1, _ -> {})
+        .scenario("off", 0, _ -> {});
   }
 
   private static PlanPart part(Plan.Builder plan, String... only) {
@@ -74,8 +74,8 @@ class PlanPartTest {
     Threshold early = Metric.p95().below(TIME).until(TIME);
     Threshold late = Metric.p95().below(TIME).from(TIME);
     Plan.Builder plan = shop(users(1).hold(TIME)).threshold(early).threshold(late);
-    plan.load("b", iterations(1)).startAfter("shoppers").scenario("s", it -> {});
-    plan.load("c", iterations(1)).startAfter("b").startAfter(TIME).scenario("s", it -> {});
+    plan.load("b", iterations(1)).startAfter("shoppers").scenario("s", _ -> {});
+    plan.load("c", iterations(1)).startAfter("b").startAfter(TIME).scenario("s", _ -> {});
 
     assertThat(Inspection.workloads(part(plan, "c").plan()).getFirst().startsLater()).isFalse();
     assertThat(Inspection.workloads(part(plan, "c", "buy").plan()).getLast().after())

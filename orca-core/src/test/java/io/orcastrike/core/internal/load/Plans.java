@@ -22,7 +22,7 @@ public final class Plans {
       plan.target(target);
     }
     LoadProfile profile = LoadProfile.iterations(1);
-    return plan.load("load", profile).scenario("scenario", iteration -> {}).build();
+    return plan.load("load", profile).scenario("scenario", _ -> {}).build();
   }
 
   public static RunPlan runPlan(Plan plan) {

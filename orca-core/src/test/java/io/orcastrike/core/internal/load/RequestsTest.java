@@ -129,8 +129,8 @@ class RequestsTest {
 
   @Test
   void takesAnIterationWithoutStepsForOneRequest() {
-    Stats good = measured(run(ONE, 400, it -> take(10)));
-    Stats bad = once(it -> fail(10));
+    Stats good = measured(run(ONE, 400, _ -> take(10)));
+    Stats bad = once(_ -> fail(10));
 
     assertThat(outcomes(good)).containsExactly(1L, 0L);
     assertThat(millis(good)).isEqualTo(410);
@@ -359,7 +359,7 @@ class RequestsTest {
           while (it.isActive()) {
             try {
               it.pause(ofMinutes(90));
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
               // the loop ends by itself
             }
           }

@@ -20,9 +20,9 @@ class RunPlanDisruptionsTest {
     Plan plan =
         Plan.named("shop")
             .load("long", users(2).hold(ofSeconds(60)))
-            .scenario("buy", it -> {})
+            .scenario("buy", _ -> {})
             .load("short", users(2).hold(ofSeconds(30)))
-            .scenario("browse", it -> {})
+            .scenario("browse", _ -> {})
             .disrupt("restart", ofSeconds(start), () -> {})
             .threshold(recovery("restart").below(ofSeconds(20)))
             .threshold(errorRate().atMost(0).during("restart"))

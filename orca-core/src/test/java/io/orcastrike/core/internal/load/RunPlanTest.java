@@ -95,7 +95,7 @@ class RunPlanTest {
 
   @Test
   void includesScaleInCanonicalForm() {
-    Plan plan = Plans.of(RATE, iteration -> {});
+    Plan plan = Plans.of(RATE, _ -> {});
 
     assertThat(values(shaped(plan, new PlanOverrides(1, 2, Optional.empty()))))
         .isNotEqualTo(values(shaped(plan, new PlanOverrides(1, 1, Optional.empty()))));
@@ -103,7 +103,7 @@ class RunPlanTest {
 
   @Test
   void includesSeedOfRandomArrivalsInCanonicalForm() {
-    Plan plan = Plans.of(RATE.poisson(), iteration -> {});
+    Plan plan = Plans.of(RATE.poisson(), _ -> {});
 
     assertThat(values(shaped(plan, new PlanOverrides(1, 1, Optional.empty()))))
         .isNotEqualTo(values(shaped(plan, new PlanOverrides(2, 1, Optional.empty()))));
@@ -114,9 +114,9 @@ class RunPlanTest {
     Plan plan =
         Plan.named("plan")
             .load("long", RATE.grace(Duration.ZERO))
-            .scenario("s", iteration -> {})
+            .scenario("s", _ -> {})
             .load("short", users(1).hold(Duration.ofMillis(100)).grace(Duration.ofSeconds(2)))
-            .scenario("s", iteration -> {})
+            .scenario("s", _ -> {})
             .build();
 
     assertThat(Plans.runPlan(plan).duration()).isEqualTo(SECOND);
@@ -129,7 +129,7 @@ class RunPlanTest {
         Plans.runPlan(
             Plan.named("plan")
                 .load("arrivals", arrivalRate(perSecond(1)).hold(Duration.ofMinutes(1)))
-                .scenario("s", iteration -> {})
+                .scenario("s", _ -> {})
                 .build());
     Duration now = Duration.ofMinutes(2);
 
@@ -145,9 +145,9 @@ class RunPlanTest {
             .load(
                 "arrivals",
                 arrivalRate(perSecond(0)).rampTo(perSecond(100), Duration.ofSeconds(10)))
-            .scenario("s", iteration -> {})
+            .scenario("s", _ -> {})
             .load("users", users(3).hold(Duration.ofSeconds(10)))
-            .scenario("s", iteration -> {})
+            .scenario("s", _ -> {})
             .build();
 
     assertThat(Plans.runPlan(plan).firstRate()).isEqualTo(53);
@@ -168,7 +168,7 @@ class RunPlanTest {
   private static Plan varied(LoadProfile profile, Feeder<?> feeder) {
     return Plan.named("plan")
         .load("load", profile)
-        .scenario("scenario", iteration -> {})
+        .scenario("scenario", _ -> {})
         .feed(feeder)
         .build();
   }
@@ -177,7 +177,7 @@ class RunPlanTest {
       String name, String load, LoadProfile profile, String scenario, int weight, Threshold rule) {
     return Plan.named(name)
         .load(load, profile)
-        .scenario(scenario, weight, iteration -> {})
+        .scenario(scenario, weight, _ -> {})
         .threshold(rule)
         .build();
   }

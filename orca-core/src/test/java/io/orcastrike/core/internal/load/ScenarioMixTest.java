@@ -117,10 +117,10 @@ class ScenarioMixTest {
   }
 
   private static WeightedScenario scenario(String name, int weight) {
-    return new WeightedScenario(name, weight, iteration -> {}, List.of());
+    return new WeightedScenario(name, weight, _ -> {}, List.of());
   }
 
   private static WeightedScenario fed(String name, int weight) {
-    return new WeightedScenario(name, weight, iteration -> {}, List.of(FEEDER));
+    return new WeightedScenario(name, weight, _ -> {}, List.of(FEEDER));
   }
 }

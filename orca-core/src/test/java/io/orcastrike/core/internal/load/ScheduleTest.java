@@ -74,7 +74,7 @@ class ScheduleTest {
 
   private static Schedule shaped(LoadProfile profile, double scale, Optional<Duration> longest) {
     return RunPlan.of(
-            Plans.of(profile, iteration -> {}),
+            Plans.of(profile, _ -> {}),
             new PlanOverrides(1, scale, longest),
             ScheduleTest.class.getClassLoader())
         .schedules()
@@ -92,7 +92,7 @@ class ScheduleTest {
 
   private static List<Long> pauseMillis(long seed, double pauseScale) {
     Plan plan =
-        Plans.of(users(1).hold(ofSeconds(9)).pauseBetween(ofSeconds(1), ofSeconds(3)), it -> {});
+        Plans.of(users(1).hold(ofSeconds(9)).pauseBetween(ofSeconds(1), ofSeconds(3)), _ -> {});
     PlanOverrides overrides =
         new PlanOverrides(
             seed, 1, pauseScale, Optional.empty(), Optional.empty(), List.of(), List.of(), false);

@@ -35,19 +35,19 @@ class SteadyLoadTest {
                   .rampTo(perSecond(90), ofSeconds(60))
                   .poisson()
                   .grace(ofSeconds(7)))
-          .scenario("browse", 8, it -> {})
+          .scenario("browse", 8, _ -> {})
           .feed(FEEDER)
-          .scenario("checkout", 2, it -> {})
+          .scenario("checkout", 2, _ -> {})
           .load(
               "robots",
               arrivalRate(perSecond(10))
                   .spike(perSecond(30), ofSeconds(5))
                   .maxInFlight(50, WhenFull.QUEUE))
-          .scenario("crawl", it -> {})
+          .scenario("crawl", _ -> {})
           .load("office", users(1).rampTo(5, ofSeconds(60)).pacing(ofSeconds(1)))
-          .scenario("export", it -> {})
+          .scenario("export", _ -> {})
           .load("nightly", iterations(40).users(2))
-          .scenario("clean", it -> {})
+          .scenario("clean", _ -> {})
           .threshold(Metric.p95().below(ofSeconds(1)))
           .build();
 
@@ -142,7 +142,7 @@ class SteadyLoadTest {
         Plan.named("late")
             .load("l", arrivalRate(perSecond(5)).hold(ofSeconds(9)))
             .startAfter(ofSeconds(1))
-            .scenario("s", it -> {})
+            .scenario("s", _ -> {})
             .build();
     assertThatThrownBy(() -> shaped(late, new SteadyLoad(10, ofSeconds(1), ofSeconds(1))))
         .hasMessageStartingWith("cannot hold a steady load: workload \"l\" has startAfter(...)");
@@ -150,7 +150,7 @@ class SteadyLoadTest {
 
   @Test
   void rejectsPlanOfFixedIterations() {
-    Plan fixed = Plans.of(iterations(5), it -> {});
+    Plan fixed = Plans.of(iterations(5), _ -> {});
     assertThatThrownBy(() -> shaped(fixed, new SteadyLoad(10, ofSeconds(1), ofSeconds(1))))
         .hasMessageContaining("has only fixed iterations");
   }
@@ -167,11 +167,11 @@ class SteadyLoadTest {
     Plan plan =
         Plan.named("office")
             .load("readers", users(0).rampTo(300, ofSeconds(9)))
-            .scenario("read", it -> {})
+            .scenario("read", _ -> {})
             .load("writers", users(100).hold(ofSeconds(9)))
-            .scenario("write", it -> {})
+            .scenario("write", _ -> {})
             .load("admins", users(4).hold(ofSeconds(9)))
-            .scenario("manage", it -> {})
+            .scenario("manage", _ -> {})
             .build();
     return shaped(plan, new SteadyLoad(total, ofSeconds(1), ofSeconds(1))).schedules().stream()
         .map(each -> (int) each.targetAt(1.5))
@@ -189,7 +189,7 @@ class SteadyLoadTest {
   }
 
   private static long rampSeconds(int journey, int pacing) {
-    Plan plan = Plans.of(users(7).hold(ofSeconds(9)).pacing(ofSeconds(pacing)), it -> {});
+    Plan plan = Plans.of(users(7).hold(ofSeconds(9)).pacing(ofSeconds(pacing)), _ -> {});
     SteadyLoad load = new SteadyLoad(90, ofSeconds(5), ofSeconds(journey), ofSeconds(30));
     Users steady = (Users) profile(shaped(plan, load), 0);
     assertThat(steady.maxUsers()).isEqualTo(90);

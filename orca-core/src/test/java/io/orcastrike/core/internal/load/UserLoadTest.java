@@ -57,7 +57,7 @@ class UserLoadTest {
 
   @Test
   void measuresFromStartWithoutPacing() {
-    Bench bench = Bench.started(Plans.of(users(1).hold(SECOND).grace(SECOND), it -> wait(target)));
+    Bench bench = Bench.started(Plans.of(users(1).hold(SECOND).grace(SECOND), _ -> wait(target)));
     bench.at(0).until(() -> bench.load.inFlight() == 1);
     bench.at(400);
     target.release();
@@ -109,7 +109,7 @@ class UserLoadTest {
         Bench.started(
             Plans.of(
                 users(2).hold(Duration.ofHours(1)).pacing(Duration.ofMinutes(1)),
-                it -> begun.incrementAndGet()));
+                _ -> begun.incrementAndGet()));
     bench.at(0).until(() -> begun.get() == 1 && bench.load.inFlight() == 0);
     bench.until(() -> bench.load.activeUsers() == 2);
     bench.stop().until(() -> bench.load.activeUsers() == 0);
@@ -159,7 +159,7 @@ class UserLoadTest {
   void sharesIterationsInProportionToUsers() {
     List<Long> shares = new ArrayList<>();
     for (int drone = 0; drone < 3; drone++) {
-      Bench bench = new Bench(Plans.of(iterations(100).users(4), it -> {}), drone, 3);
+      Bench bench = new Bench(Plans.of(iterations(100).users(4), _ -> {}), drone, 3);
       bench.load.start();
       shares.add(bench.at(0).counts().checkBalance().succeeded());
     }
@@ -171,7 +171,7 @@ class UserLoadTest {
   void spreadsSmallWorkloadsOverDrones() {
     Plan.Builder plan = Plan.named("plan");
     for (String name : List.of("a", "b", "c")) {
-      plan.load(name, iterations(5)).scenario(name, it -> {});
+      plan.load(name, iterations(5)).scenario(name, _ -> {});
     }
     for (int drone = 0; drone < 3; drone++) {
       Bench bench = new Bench(plan.build(), drone, 3);
@@ -228,7 +228,7 @@ class UserLoadTest {
         Bench.started(
             Plans.of(
                 iterations(10).users(2).maxDuration(SECOND).grace(SECOND),
-                it -> {
+                _ -> {
                   begun.incrementAndGet();
                   target.acquire();
                 }));

@@ -50,8 +50,8 @@ class DescribedTestsTest {
   @Test
   void lendsLoaderToOneCallAtOnce() throws Exception {
     TestBundle shop = shop("");
-    LoadedBundle first = use(shop, (loaded, given) -> loaded);
-    LoadedBundle inner = use(shop, (outer, given) -> use(shop, (loaded, same) -> loaded));
+    LoadedBundle first = use(shop, (loaded, _) -> loaded);
+    LoadedBundle inner = use(shop, (_, _) -> use(shop, (loaded, _) -> loaded));
 
     assertThat(inner.classLoader()).isNotSameAs(first.classLoader());
   }
@@ -68,7 +68,7 @@ class DescribedTestsTest {
     all.add(
         use(
             shop,
-            (inUse, given) -> {
+            (inUse, _) -> {
               tests.clear();
               return inUse;
             }));
@@ -78,11 +78,11 @@ class DescribedTestsTest {
   @Test
   void dropsLoaderAfterAnyFailureButAWrongParameter() throws Exception {
     TestBundle shop = shop("");
-    LoadedBundle first = use(shop, (loaded, given) -> loaded);
+    LoadedBundle first = use(shop, (loaded, _) -> loaded);
 
-    assertThatThrownBy(() -> use(shop, (loaded, given) -> given.text("missing")));
+    assertThatThrownBy(() -> use(shop, (_, given) -> given.text("missing")));
     assertThat(isOpen(first)).isTrue();
-    assertThatThrownBy(() -> use(shop, (loaded, given) -> List.of().getFirst()));
+    assertThatThrownBy(() -> use(shop, (_, _) -> List.of().getFirst()));
     assertThat(isOpen(first)).isFalse();
   }
 
@@ -95,7 +95,7 @@ class DescribedTestsTest {
         .hasMessageEndingWith("4 earlier descriptions ran out of time, and are still running");
 
     assertThat(late).hasSize(DescribedTests.MAX_OVERDUE).noneMatch(DescribedTestsTest::isOpen);
-    assertThat(isOpen(use(shop, (loaded, given) -> loaded))).isTrue();
+    assertThat(isOpen(use(shop, (loaded, _) -> loaded))).isTrue();
   }
 
   /** Begins each call, with other parameters, while the earlier ones are overdue. */
@@ -104,9 +104,9 @@ class DescribedTestsTest {
       return tests.use(
           test,
           Map.of("users", Integer.toString(late.size())),
-          name -> Optional.empty(),
+          _ -> Optional.empty(),
           () -> true,
-          (loaded, given) -> {
+          (loaded, _) -> {
             late.add(loaded);
             return late.size() > DescribedTests.MAX_OVERDUE ? late : hangAgainAndAgain(test, late);
           });
@@ -139,7 +139,7 @@ class DescribedTestsTest {
     return tests.use(
         test,
         Map.of("host", host),
-        name -> Optional.of(pin),
+        _ -> Optional.of(pin),
         () -> false,
         (loaded, given) -> {
           assertThat(given.secret("pin").reveal()).isEqualTo(pin);
@@ -149,7 +149,7 @@ class DescribedTestsTest {
 
   private <T> T use(TestBundle test, BiFunction<LoadedBundle, Parameters, T> function) {
     try {
-      return tests.use(test, Map.of(), name -> Optional.empty(), () -> false, function);
+      return tests.use(test, Map.of(), _ -> Optional.empty(), () -> false, function);
     } catch (TestNotFoundException e) {
       throw new AssertionError(e);
     }

@@ -137,10 +137,8 @@ class DroneIntervalMergerTest {
       actualWakeUpLag.add(interval.drone().wakeUpLag());
       actualWorst = actualWorst.worst(interval.drone().health());
     }
-    assertThat(actual.series(key -> true))
-        .as("seed %d", seed)
-        .isEqualTo(expected.series(k -> true));
-    assertThat(actual.totals(load -> true, true)).isEqualTo(expected.totals(load -> true, true));
+    assertThat(actual.series(_ -> true)).as("seed %d", seed).isEqualTo(expected.series(_ -> true));
+    assertThat(actual.totals(_ -> true, true)).isEqualTo(expected.totals(_ -> true, true));
     assertThat(intervals)
         .as("no text from the target")
         .allMatch(

@@ -42,15 +42,15 @@ class RunAggregatorTest {
     backward.add(two);
     backward.add(one);
 
-    assertThat(forward.series(key -> true)).isEqualTo(backward.series(key -> true));
-    assertThat(forward.totals(load -> true, true)).isEqualTo(backward.totals(load -> true, true));
+    assertThat(forward.series(_ -> true)).isEqualTo(backward.series(_ -> true));
+    assertThat(forward.totals(_ -> true, true)).isEqualTo(backward.totals(_ -> true, true));
     assertThat(forward.checks()).isEqualTo(backward.checks());
     assertThat(forward.counters()).isEqualTo(backward.counters());
     assertThat(forward.distributions()).isEqualTo(backward.distributions());
     assertThat(forward.series(SeriesKey::isIteration))
         .extracting(SeriesStats::count)
         .containsExactly(7L);
-    assertThat(forward.totals(load -> true, true).planned()).isEqualTo(12);
+    assertThat(forward.totals(_ -> true, true).planned()).isEqualTo(12);
     assertThat(forward.check("ok").failed()).isEqualTo(2);
   }
 
@@ -84,10 +84,10 @@ class RunAggregatorTest {
         new RunAggregator(
             drones,
             Set.of(),
-            (second, interval) ->
+            (second, _) ->
                 second
                     .counts()
-                    .series(key -> true)
+                    .series(_ -> true)
                     .forEach(
                         each -> merged.put(each.key().step() + second.number(), each.times())));
     for (int second = 0; second < 2; second++) {
@@ -97,7 +97,7 @@ class RunAggregatorTest {
           long[] times = random.longs(100, 0, 50_000).toArray();
           for (String sum : List.of(step + second, step + "all")) {
             LongStream.of(times)
-                .forEach(expected.computeIfAbsent(sum, first -> new DistributionBuilder())::record);
+                .forEach(expected.computeIfAbsent(sum, _ -> new DistributionBuilder())::record);
           }
           SeriesKey key = new SeriesKey("load", "a", step, IterationOutcome.SUCCEEDED, false);
           series.add(new SeriesStats(key, Slices.micros(times)));
@@ -116,7 +116,7 @@ class RunAggregatorTest {
   void addsUpTheTimesOfASingleDroneOnlyOnce() {
     List<MetricsAggregator> totals = new ArrayList<>();
     RunAggregator aggregation =
-        new RunAggregator(1, Set.of(), (second, interval) -> totals.add(second.whole()));
+        new RunAggregator(1, Set.of(), (second, _) -> totals.add(second.whole()));
     SeriesKey key = new SeriesKey("load", "a", "pay", IterationOutcome.SUCCEEDED, false);
     aggregation.add(
         0,
@@ -189,7 +189,7 @@ class RunAggregatorTest {
     }
     assertThat(aggregation.covered()).isEqualTo(10);
     aggregation.add(1, Slices.second(0).load(3, 3, 0).build(), true);
-    assertThat(aggregation.whole().totals(workload -> true, true).started()).isEqualTo(303);
+    assertThat(aggregation.whole().totals(_ -> true, true).started()).isEqualTo(303);
   }
 
   @Test
@@ -330,7 +330,7 @@ class RunAggregatorTest {
   void keepsAThousandNamesPlusThresholdNames() {
     Plan plan = Slices.plan(Metric.p95().scenario("a").step("judged").below(Duration.ofMillis(10)));
     RunAggregator aggregation =
-        new RunAggregator(1, Plans.runPlan(plan).thresholdNames(), (second, interval) -> {});
+        new RunAggregator(1, Plans.runPlan(plan).thresholdNames(), (_, _) -> {});
     Slices snapshots = Slices.second(0);
     for (int i = 0; i < 1_300; i++) {
       snapshots.series(Slices.key("a", "step " + i, IterationOutcome.SUCCEEDED), 1, 1);
@@ -448,6 +448,6 @@ class RunAggregatorTest {
   }
 
   private static RunAggregator aggregator(int team) {
-    return new RunAggregator(team, Set.of(), (second, interval) -> {});
+    return new RunAggregator(team, Set.of(), (_, _) -> {});
   }
 }

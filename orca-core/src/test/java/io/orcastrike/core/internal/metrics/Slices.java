@@ -75,10 +75,10 @@ public final class Slices {
     Plan.Builder plan =
         Plan.named("plan")
             .load("load", profile)
-            .scenario("a", iteration -> {})
-            .scenario("b", iteration -> {})
+            .scenario("a", _ -> {})
+            .scenario("b", _ -> {})
             .load("other", profile)
-            .scenario("c", iteration -> {});
+            .scenario("c", _ -> {});
     for (Threshold threshold : thresholds) {
       plan.threshold(threshold);
     }

@@ -36,7 +36,7 @@ class AnalysesTest {
   @Test
   void keepsTheFindingsOfOthersAndHidesTheMessageIfOneFails() {
     Analysis broken =
-        run -> {
+        _ -> {
           throw new IllegalStateException("s3cret");
         };
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A load of 10 iterations a second for 10 s, whose counters are read at every half second. */
 class CostHistoryTest {
   private final TargetHistory load = new TargetHistory(Set.of(), 0);
-  private IntUnaryOperator endedIn = second -> 10;
+  private IntUnaryOperator endedIn = _ -> 10;
   private int drained = 10;
   private Map<String, List<Fault>> partial = Map.of();
   private CostHistory costs = new CostHistory(load, 0, ExcusedPeriods.NONE);

@@ -99,7 +99,7 @@ class RunProbesTest {
 
   @Test
   void pointsToTheProbesIfACostHasNoData() throws Exception {
-    Probe silent = new Fake("shop", recorder -> () -> {});
+    Probe silent = new Fake("shop", _ -> () -> {});
 
     RunReport report = run(silent, perIteration(Cost.SQL_STATEMENTS).atMost(5));
 
@@ -130,7 +130,7 @@ class RunProbesTest {
         run(
             new Fake(
                 "shop",
-                recorder -> {
+                _ -> {
                   throw new IOException("connection refused");
                 }));
 
@@ -144,11 +144,11 @@ class RunProbesTest {
     Probe slowStart =
         new Fake(
             "a",
-            recorder -> {
+            _ -> {
               never.await();
               return () -> {};
             });
-    Probe slowStop = new Fake("b", recorder -> never::await);
+    Probe slowStop = new Fake("b", _ -> never::await);
     try (RunProbes first = probes(slowStart);
         RunProbes second = probes(slowStop)) {
       first.start(Duration.ZERO, () -> false);
@@ -178,14 +178,8 @@ class RunProbesTest {
     Plan.Builder plan =
         Plan.named("tiny")
             .load("load", arrivalRate(perSecond(20)).hold(Duration.ofMillis(300)))
-            .scenario("scenario", it -> {});
+            .scenario("scenario", _ -> {});
     List.of(thresholds).forEach(plan::threshold);
-    return new Script()
-        .plan(parameters -> plan.build())
-        .run()
-        .clock(clock)
-        .probe(probe)
-        .start()
-        .await();
+    return new Script().plan(_ -> plan.build()).run().clock(clock).probe(probe).start().await();
   }
 }

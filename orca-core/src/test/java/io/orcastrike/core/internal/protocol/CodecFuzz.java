@@ -83,7 +83,7 @@ final class CodecFuzz {
   private Envelope decoded(byte[] bytes) {
     try {
       return codec.decode(bytes);
-    } catch (CodecException e) {
+    } catch (CodecException _) {
       return null; // as it should be
     }
   }

@@ -295,7 +295,7 @@ class CodecTest {
     try {
       codec.decode(bytes);
       return false;
-    } catch (CodecException e) {
+    } catch (CodecException _) {
       return true;
     }
   }

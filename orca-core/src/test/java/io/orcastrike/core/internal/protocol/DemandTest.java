@@ -16,11 +16,11 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DemandTest {
-  private final Parameters parameters = Parameters.of(Map.of(), name -> Optional.of("Tenant7"));
+  private final Parameters parameters = Parameters.of(Map.of(), _ -> Optional.of("Tenant7"));
   private final Plan.Builder plan = Plan.named("shop");
 
   private Demand offered(Feeder<?>... feeders) {
-    var scenario = plan.load("all", iterations(9).users(3)).scenario("buy", it -> {});
+    var scenario = plan.load("all", iterations(9).users(3)).scenario("buy", _ -> {});
     List.of(feeders).forEach(scenario::feed);
     PlanOverrides overrides = new PlanOverrides(1, 1, Optional.empty());
     RunPlan run = RunPlan.of(scenario.build(), overrides, getClass().getClassLoader());

@@ -38,7 +38,7 @@ class DownloadTest extends LeaderFixture {
   private long freeAt;
 
   /** Returns after how many milliseconds each copy of a message arrives. */
-  private Function<Message, LongStream> delays = message -> LongStream.of(0);
+  private Function<Message, LongStream> delays = _ -> LongStream.of(0);
 
   private record Delivery(long at, long order, Effect.Send send) {}
 
@@ -89,7 +89,7 @@ class DownloadTest extends LeaderFixture {
     for (int seed = 0; seed < 20; seed++) {
       Random random = new Random(seed);
       begin(ATTACHMENTS, 1);
-      delays = message -> random.longs(random.nextInt(5) == 0 ? 0 : 2, 0, 1_500);
+      delays = _ -> random.longs(random.nextInt(5) == 0 ? 0 : 2, 0, 1_500);
       runUntil(this::isDownloaded, 600);
 
       assertIntact(ATTACHMENTS);
@@ -134,12 +134,12 @@ class DownloadTest extends LeaderFixture {
 
   @Test
   void downloadsAgainAfterALongOutage() {
-    delays = message -> LongStream.of(STEP_MILLIS);
+    delays = _ -> LongStream.of(STEP_MILLIS);
     runUntil(() -> sent(performed, Message.Piece.class).size() > 5, 5);
-    delays = message -> LongStream.empty();
+    delays = _ -> LongStream.empty();
     runUntil(() -> millis > 45_000, 50);
 
-    delays = message -> LongStream.of(0);
+    delays = _ -> LongStream.of(0);
     runUntil(this::isDownloaded, 5);
 
     assertIntact(ATTACHMENTS);

@@ -44,7 +44,7 @@ class EncodedPlanTest {
                 .rampUp(ofSeconds(2))
                 .pacing(ofSeconds(1))
                 .newSessionPerIteration())
-        .scenario("create", it -> {})
+        .scenario("create", _ -> {})
         .feed(shared)
         .feed(made.once().perUser())
         .load(
@@ -60,14 +60,14 @@ class EncodedPlanTest {
                 .maxDuration(ofSeconds(500)))
         .startAfter("first")
         .startAfter(ofSeconds(5))
-        .scenario("buy", 3, it -> {})
+        .scenario("buy", 3, _ -> {})
         .feed(shared)
-        .scenario("browse", 2, it -> {})
+        .scenario("browse", 2, _ -> {})
         .feed(Feeder.of("ids", Collections.nCopies(4, "")).random().sameOnEveryDrone())
-        .scenario("off", 0, it -> {})
+        .scenario("off", 0, _ -> {})
         .feed(Feeder.csv("missing.csv"))
         .load("paced", users(1).rampTo(5, ofSeconds(9)).pacing(ofSeconds(2)))
-        .scenario("poll", it -> {})
+        .scenario("poll", _ -> {})
         .feed(made)
         .load(
             "idle",
@@ -75,13 +75,11 @@ class EncodedPlanTest {
                 .hold(ofSeconds(9))
                 .pauseBetween(ofSeconds(1), ofSeconds(2))
                 .newSessionPerIteration())
-        .scenario("read", it -> {})
+        .scenario("read", _ -> {})
         .threshold(Threshold.parse("p95(step pay) < 800 ms"))
         .verify(
-            Ledger.named("orders").usingUuids().allowingDuplicates(),
-            ofSeconds(1),
-            (run, found) -> {})
-        .finalCheck("stock", run -> {})
+            Ledger.named("orders").usingUuids().allowingDuplicates(), ofSeconds(1), (_, _) -> {})
+        .finalCheck("stock", _ -> {})
         .disrupt("restart", ofSeconds(60), () -> {})
         .threshold(Threshold.parse("recovery(restart) < 20 s"))
         .build();
@@ -93,7 +91,7 @@ class EncodedPlanTest {
     Plan plan = plan();
     RunPlan live = run(plan, only);
 
-    Plan decoded = EncodedPlan.of(plan, live::rowCount, target -> false).decode();
+    Plan decoded = EncodedPlan.of(plan, live::rowCount, _ -> false).decode();
 
     RunPlan recovered = run(decoded, only);
     assertThat(recovered.canonical()).containsExactlyElementsOf(live.canonical());
@@ -110,14 +108,14 @@ class EncodedPlanTest {
   @Test
   void keepsTheDisruptions() {
     Plan plan = plan();
-    Plan decoded = EncodedPlan.of(plan, run(plan, "")::rowCount, target -> false).decode();
+    Plan decoded = EncodedPlan.of(plan, run(plan, "")::rowCount, _ -> false).decode();
 
     assertThat(run(decoded, "").excused().spans()).containsExactly(new Span(60, 80));
   }
 
   @Test
   void omitsATargetThatContainsASecret() {
-    Plan decoded = EncodedPlan.of(plan(), feeder -> 1, it -> it.contains("shop")).decode();
+    Plan decoded = EncodedPlan.of(plan(), _ -> 1, it -> it.contains("shop")).decode();
 
     assertThat(decoded.targets()).containsExactly(Target.of("[::1]:80"));
   }

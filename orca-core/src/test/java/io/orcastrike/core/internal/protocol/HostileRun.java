@@ -59,8 +59,8 @@ final class HostileRun {
           .load(
               "shoppers",
               LoadProfile.arrivalRate(Rate.perSecond(5)).hold(Duration.ofSeconds(SECONDS)))
-          .scenario("pay", it -> {})
-          .verify(Ledger.named("orders"), Duration.ZERO, (run, found) -> {})
+          .scenario("pay", _ -> {})
+          .verify(Ledger.named("orders"), Duration.ZERO, (_, _) -> {})
           .build();
 
   private static final WriteIds IDS = WriteIds.of(RUN, TEST);
@@ -106,7 +106,7 @@ final class HostileRun {
       for (Effect effect : effects) {
         switch (effect) {
           case Effect.Send send -> say(send.envelope());
-          case Effect.Prepare unused -> perform(machine.prepared(Times.PREPARED, times.now()));
+          case Effect.Prepare _ -> perform(machine.prepared(Times.PREPARED, times.now()));
           case Effect.Begin begin -> {
             begunAt = begin.t0();
             writes = new WriteRecorder(IDS, begin.number());
@@ -258,8 +258,7 @@ final class HostileRun {
               RunPlan.of(
                   TEST, new PlanOverrides(0, 1, Optional.empty()), getClass().getClassLoader());
           List<String> names = team.stream().map(TeamMember::name).toList();
-          RunResults results =
-              new RunResults(() -> plan, names, Duration.ZERO, second -> settled++);
+          RunResults results = new RunResults(() -> plan, names, Duration.ZERO, _ -> settled++);
           aggregation = results.aggregation();
           history = results.writes();
         }

@@ -27,7 +27,7 @@ class LeaderInboxTest extends LeaderFixture {
   private static final Plan PLAN =
       Plan.named("shop")
           .load("shoppers", LoadProfile.iterations(1))
-          .scenario("pay", it -> {})
+          .scenario("pay", _ -> {})
           .build();
 
   private final Codec codec = new Codec();
@@ -93,7 +93,7 @@ class LeaderInboxTest extends LeaderFixture {
     for (long batch = 2; batch <= 3; batch++) {
       transport.publish(CHANNELS.leader(RUN), json(Header.VERSION, FIRST, batch).getBytes(UTF_8));
     }
-    inbox.read(leader, Duration.ZERO, effects -> times.advance(1_000), () -> {});
+    inbox.read(leader, Duration.ZERO, _ -> times.advance(1_000), () -> {});
 
     assertThat(only(advance(50, FIRST.process()), Effect.Lost.class)).isEmpty();
     assertThat(only(advance(15, FIRST.process()), Effect.Lost.class)).hasSize(1);

@@ -43,9 +43,9 @@ class MessageLimitsTest {
   private static final Plan PLAN =
       Plan.named("shop")
           .load("shoppers", LoadProfile.iterations(1))
-          .scenario("pay", it -> {})
-          .verify(Ledger.named("orders"), Duration.ZERO, (run, found) -> {})
-          .verify(Ledger.named("refunds"), Duration.ZERO, (run, found) -> {})
+          .scenario("pay", _ -> {})
+          .verify(Ledger.named("orders"), Duration.ZERO, (_, _) -> {})
+          .verify(Ledger.named("refunds"), Duration.ZERO, (_, _) -> {})
           .build();
   private static final Distribution TWO = Slices.micros(5, 7);
   private static final ErrorGroup.Example OLDEST = new ErrorGroup.Example("shoppers", 7, 1, "");
@@ -200,7 +200,7 @@ class MessageLimitsTest {
   @Test
   void rejectsImpossibleFiguresOfASeries() {
     Map<String, Long> many =
-        IntStream.range(0, 102).boxed().collect(Collectors.toMap(i -> "" + i, i -> 0L));
+        IntStream.range(0, 102).boxed().collect(Collectors.toMap(i -> "" + i, _ -> 0L));
 
     assertRejected(twoCalls(calls -> calls.duringLoad(3)), "duringLoad");
     assertRejected(twoCalls(calls -> calls.duringLoad(2).afterLoad(1)), "afterLoad");

@@ -67,7 +67,7 @@ final class Messages {
                 .max(1_000)
                 .build(),
             Map.of(HOSTILE, 100_000),
-            EncodedPlan.of(EncodedPlanTest.plan(), feeder -> 7, target -> false)),
+            EncodedPlan.of(EncodedPlanTest.plan(), _ -> 7, _ -> false)),
         new JournalEntry.LoggedMessage(new Envelope(HEADER, all().getLast())),
         new JournalEntry.Disrupted(
             new DisruptionEvent(

@@ -30,7 +30,7 @@ class RunSettingsTest {
 
   private static String masked(String command) {
     RunSettings any = ((JournalEntry.RunStarted) Messages.entries().getFirst()).settings();
-    Launch launch = any.launch().map(each -> command);
+    Launch launch = any.launch().map(_ -> command);
     Launch masked = RunSettingsBuilder.builder(any).launch(launch).build().masked().launch();
     assertThat(masked.runWithoutBaseline()).isEqualTo(masked.run());
     return masked.run();

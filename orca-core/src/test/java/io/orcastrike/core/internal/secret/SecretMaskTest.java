@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SecretMaskTest {
   private static final String SECRET = "p\u00e4ss/\"w+rd\" & <more>!";
 
-  private final Parameters parameters = Parameters.of(Map.of(), name -> Optional.of(SECRET));
+  private final Parameters parameters = Parameters.of(Map.of(), _ -> Optional.of(SECRET));
   private final SecretMask mask = new SecretMask(parameters);
 
   @Test
@@ -177,7 +177,7 @@ class SecretMaskTest {
   }
 
   private static String masked(String secret, String text) {
-    Parameters own = Parameters.of(Map.of(), name -> Optional.of(secret));
+    Parameters own = Parameters.of(Map.of(), _ -> Optional.of(secret));
     own.secret("password");
     return new SecretMask(own).apply(text);
   }

@@ -79,9 +79,9 @@ class DefaultThresholdsTest {
       Plan.Builder plan =
           Plan.named("plan")
               .load("load", load)
-              .scenario("a", it -> {})
+              .scenario("a", _ -> {})
               .load("other", ARRIVALS)
-              .scenario("c", it -> {});
+              .scenario("c", _ -> {});
       List.of(thresholds).forEach(plan::threshold);
       SeriesKey healthy = Slices.key("c", "", IterationOutcome.SUCCEEDED);
       return script.apply(
@@ -454,7 +454,7 @@ class DefaultThresholdsTest {
                 ofSeconds(60),
                 Progress.State.RUNNING,
                 false,
-                drone -> true,
+                _ -> true,
                 List.of());
 
     assertThat(progress.thresholds()).noneMatch(each -> each.state() == State.FAILED);
@@ -613,8 +613,8 @@ class DefaultThresholdsTest {
     Plan plan =
         Plan.named("plan")
             .load("load", USERS)
-            .scenario("a", it -> {})
-            .verify(Ledger.named("orders"), ofSeconds(1), (run, ids) -> {})
+            .scenario("a", _ -> {})
+            .verify(Ledger.named("orders"), ofSeconds(1), (_, _) -> {})
             .threshold(threshold)
             .build();
     return new ScriptedRun(plan, 1)

@@ -263,9 +263,9 @@ class FailurePeriodTest {
     Plan plan =
         Plan.named("plan")
             .load("load", RAMP)
-            .scenario("a", iteration -> {})
+            .scenario("a", _ -> {})
             .load("other", USERS)
-            .scenario("b", iteration -> {})
+            .scenario("b", _ -> {})
             .threshold(P95)
             .build();
 

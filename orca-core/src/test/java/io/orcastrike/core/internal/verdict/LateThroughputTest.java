@@ -37,10 +37,10 @@ class LateThroughputTest {
     return new ScriptedRun(
         Plan.named("plan")
             .load("load", first)
-            .scenario("a", it -> {})
+            .scenario("a", _ -> {})
             .load("other", TEN.warmUp(ofSeconds(2)))
             .startAfter(ofSeconds(20))
-            .scenario("c", it -> {})
+            .scenario("c", _ -> {})
             .threshold(minimum.over(ofSeconds(3)))
             .build(),
         1);

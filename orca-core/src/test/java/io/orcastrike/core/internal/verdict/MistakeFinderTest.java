@@ -18,8 +18,8 @@ class MistakeFinderTest {
       new MistakeFinder(
           Plan.named("shop")
               .load("buyers", iterations(9))
-              .scenario("buy", it -> {})
-              .scenario("browse", it -> {})
+              .scenario("buy", _ -> {})
+              .scenario("browse", _ -> {})
               .build());
 
   /** Reports a success of one scenario, and an error of "buy". */

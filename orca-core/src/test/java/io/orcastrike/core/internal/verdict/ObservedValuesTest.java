@@ -50,9 +50,9 @@ class ObservedValuesTest {
     Plan plan =
         Plan.named("plan")
             .load("load", arrivalRate(perSecond(9)).hold(ofSeconds(13)).warmUp(ofSeconds(2)))
-            .scenario("a", it -> {})
+            .scenario("a", _ -> {})
             .load("other", users(5).hold(ofSeconds(7)))
-            .scenario("c", it -> {})
+            .scenario("c", _ -> {})
             .threshold(threshold)
             .build();
     SeriesKey warm = new SeriesKey("load", "a", "cart", IterationOutcome.SUCCEEDED, true);

@@ -225,10 +225,10 @@ class PeriodsTest {
     Plan plan =
         Plan.named("plan")
             .load("load", load)
-            .scenario("a", it -> {})
+            .scenario("a", _ -> {})
             .load("other", load)
             .startAfter(ofSeconds(10))
-            .scenario("c", it -> {})
+            .scenario("c", _ -> {})
             .threshold(threshold)
             .build();
     SeriesKey late = Slices.key("c", "", IterationOutcome.SUCCEEDED);

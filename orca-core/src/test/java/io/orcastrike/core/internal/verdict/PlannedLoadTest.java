@@ -132,7 +132,7 @@ class PlannedLoadTest {
 
   private static RunReport withRows(int onFirstDrone, int onSecondDrone) {
     Feeder<Integer> rows = Feeder.of("rows", IntStream.range(0, 10).boxed().toList()).untilUsedUp();
-    Plan plan = Plan.named("plan").load("load", TWENTY).scenario("a", it -> {}).feed(rows).build();
+    Plan plan = Plan.named("plan").load("load", TWENTY).scenario("a", _ -> {}).feed(rows).build();
     return new ScriptedRun(plan, 2)
         .add(0, Slices.second(0).iterations(onFirstDrone, 0, 5))
         .add(1, Slices.second(0).iterations(onSecondDrone, 0, 5))

@@ -52,7 +52,7 @@ class RecoveriesTest {
     }
 
     RunReport run(int outage, int limit, Duration late) {
-      return run(outage, limit, late, second -> false);
+      return run(outage, limit, late, _ -> false);
     }
 
     /** Takes the seconds that the drone reports together with the next. */
@@ -63,7 +63,7 @@ class RecoveriesTest {
     Plan plan(int limit) {
       return Plan.named("plan")
           .load("load", arrivalRate(perSecond(rate)).hold(ofSeconds(70)))
-          .scenario("a", it -> {})
+          .scenario("a", _ -> {})
           .threshold(errorRate().below(0.02))
           .disrupt("restart", ofSeconds(START), () -> {})
           .threshold(recovery("restart").below(ofSeconds(limit)))
@@ -225,7 +225,7 @@ class RecoveriesTest {
   void aRecoveryThatCannotBeJudgedKeepsItsTime() {
     RunReport report =
         new Service(0, 10, 1, 0)
-            .script(3, 20, Duration.ZERO, second -> false)
+            .script(3, 20, Duration.ZERO, _ -> false)
             .report(
                 end ->
                     end.complete(false)

@@ -52,7 +52,7 @@ final class ScriptedRun {
     RunPlan runPlan = Plans.runPlan(plan);
     List<String> names = IntStream.rangeClosed(1, drones).mapToObj(i -> "d" + i).toList();
     this.plan = plan;
-    this.results = new RunResults(() -> runPlan, names, maxLag, second -> {});
+    this.results = new RunResults(() -> runPlan, names, maxLag, _ -> {});
   }
 
   ScriptedRun(Plan plan, int drones) {
@@ -71,7 +71,7 @@ final class ScriptedRun {
 
   /** Returns a plan with the workload "load" and its scenario "a". */
   static Plan plan(LoadProfile profile, Threshold... thresholds) {
-    Plan.Builder plan = Plan.named("plan").load("load", profile).scenario("a", iteration -> {});
+    Plan.Builder plan = Plan.named("plan").load("load", profile).scenario("a", _ -> {});
     List.of(thresholds).forEach(plan::threshold);
     return plan.build();
   }

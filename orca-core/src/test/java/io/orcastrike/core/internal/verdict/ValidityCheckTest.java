@@ -219,7 +219,7 @@ class ValidityCheckTest {
     plan =
         Plan.named("closed")
             .load("load", LoadProfile.users(10).hold(Duration.ofSeconds(9)))
-            .scenario("a", iteration -> {})
+            .scenario("a", _ -> {})
             .build();
     drone(
         Slices.second(0)

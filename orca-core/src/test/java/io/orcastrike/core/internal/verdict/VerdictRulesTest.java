@@ -98,10 +98,10 @@ class VerdictRulesTest {
   private static Measurements measurements(Plan plan, Slices content) {
     List<Stats> seconds = new ArrayList<>();
     RunAggregator sums =
-        new RunAggregator(1, Set.of(), (second, interval) -> seconds.add(second.measured()));
+        new RunAggregator(1, Set.of(), (second, _) -> seconds.add(second.measured()));
     sums.add(0, content.build(), true);
     return new Measurements(
-        new LoadPeriods(Plans.runPlan(plan), workload -> 1),
+        new LoadPeriods(Plans.runPlan(plan), _ -> 1),
         new IndexedStats(seconds.getFirst()),
         sums.whole(),
         sums.drones(),
@@ -436,7 +436,7 @@ class VerdictRulesTest {
     Plan.Builder plan = Plan.named("plan");
     for (String name : workloads) {
       plan.load(name, LoadProfile.iterations(100).maxDuration(Duration.ofSeconds(1)))
-          .scenario(name.equals("load") ? "a" : "b", it -> {});
+          .scenario(name.equals("load") ? "a" : "b", _ -> {});
     }
     Measurements run =
         measurements(
@@ -451,7 +451,7 @@ class VerdictRulesTest {
     RunEnd end =
         RunEndBuilder.builder()
             .complete(true)
-            .workloads(Stream.of(workloads).collect(Collectors.toMap(name -> name, name -> counts)))
+            .workloads(Stream.of(workloads).collect(Collectors.toMap(name -> name, _ -> counts)))
             .verified(Verified.NOTHING)
             .build();
     return new VerdictRules(new ValidityCheck(run, Duration.ZERO), end, List.of());

@@ -40,7 +40,7 @@ record ImportResponse(URI where, int status, String location, String body) {
   private JsonNode json() {
     try {
       return new ObjectMapper().readTree(body);
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       return MissingNode.getInstance();
     }
   }

@@ -149,7 +149,7 @@ public final class KibanaInstaller {
   private static void authorize(HttpRequest.Builder request, String value) {
     try {
       request.header("Authorization", value);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       // Its message would show the key.
       throw new IllegalArgumentException(
           "invalid API key: expected one line of Base64, as shown by Kibana");

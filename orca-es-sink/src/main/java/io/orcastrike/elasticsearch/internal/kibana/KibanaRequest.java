@@ -40,7 +40,7 @@ final class KibanaRequest implements AutoCloseable {
       throws IOException, InterruptedException {
     try {
       return TimeLimit.call(Thread.ofVirtual(), timeout, () -> send(request));
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       throw unreachable(
           new HttpTimeoutException("no response within %s".formatted(timeout)), kibana);
     } catch (ExecutionException e) {

@@ -84,7 +84,7 @@ final class FakeKibana implements AutoCloseable {
   private static void awaitUninterrupted(CountDownLatch latch) {
     try {
       latch.await();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

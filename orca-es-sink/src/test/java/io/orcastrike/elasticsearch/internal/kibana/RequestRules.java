@@ -24,7 +24,7 @@ final class RequestRules {
           "sum", Type::isNumber,
           "max", Type::isNumber,
           "percentiles", type -> type == Type.HISTOGRAM,
-          "exists", type -> true,
+          "exists", _ -> true,
           "match_phrase", type -> type.isTerm() || type == Type.TEXT,
           "term", Type::isTerm);
   private static final Set<String> NAMING_BY_KEY = Set.of("match_phrase", "term");
@@ -77,7 +77,7 @@ final class RequestRules {
     var type = Schema.type(dataset, field);
     if (type.isEmpty()) {
       findings.add("no field of %s: %s".formatted(dataset, field));
-    } else if (!FITTING.getOrDefault(what, any -> false).test(type.get())) {
+    } else if (!FITTING.getOrDefault(what, _ -> false).test(type.get())) {
       findings.add("no %s of a %s: %s".formatted(what, type.get(), field));
     }
   }

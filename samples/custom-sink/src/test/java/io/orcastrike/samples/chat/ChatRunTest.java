@@ -19,7 +19,7 @@ class ChatRunTest {
   private static Run start(Chat chat) throws Exception {
     return Orca.test(
             () ->
-                parameters ->
+                _ ->
                     Plan.named("tiny")
                         .load("load", iterations(5).users(1))
                         .scenario("scenario", it -> it.step("step", () -> {}))

@@ -50,7 +50,7 @@ public final class JmsTransport implements Transport {
     JmsTransport transport = new JmsTransport(broker);
     try {
       transport.link = transport.newLink();
-    } catch (JMSSecurityException e) {
+    } catch (JMSSecurityException _) {
       throw new RefusedException("the broker rejected the login");
     } catch (JMSException e) {
       throw new IOException("the broker cannot be reached: " + e.getMessage(), e);
@@ -177,7 +177,7 @@ public final class JmsTransport implements Transport {
           changed.await(RETRY.toMillis(), TimeUnit.MILLISECONDS);
         }
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt(); // not expected: the thread is private
     } finally {
       lock.unlock();

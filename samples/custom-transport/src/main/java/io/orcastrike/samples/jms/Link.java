@@ -45,7 +45,7 @@ final class Link {
     this.received = received;
     this.connection = broker.createConnection();
     try {
-      connection.setExceptionListener(e -> lost.accept(this));
+      connection.setExceptionListener(_ -> lost.accept(this));
       out = connection.createSession(false, Session.AUTO_ACKNOWLEDGE);
       in = connection.createSession(false, Session.DUPS_OK_ACKNOWLEDGE);
       producer = out.createProducer(null);

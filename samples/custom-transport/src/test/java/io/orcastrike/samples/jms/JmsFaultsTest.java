@@ -47,7 +47,7 @@ class JmsFaultsTest {
     while (System.nanoTime() < until) {
       try {
         from.publish(channel, channel.getBytes(UTF_8));
-      } catch (IOException e) {
+      } catch (IOException _) {
         // said again
       }
       Optional<byte[]> message = to.next(Duration.ofMillis(20));

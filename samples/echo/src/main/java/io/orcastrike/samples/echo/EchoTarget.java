@@ -69,11 +69,11 @@ public final class EchoTarget implements AutoCloseable {
         Socket connection = server.accept();
         try {
           threads.execute(() -> echo(connection));
-        } catch (RejectedExecutionException e) {
+        } catch (RejectedExecutionException _) {
           connection.close(); // accepted while closing
         }
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // closed: accept has no other way to say so
     }
   }
@@ -82,7 +82,7 @@ public final class EchoTarget implements AutoCloseable {
     try (connection) {
       connection.setTcpNoDelay(true);
       connection.getInputStream().transferTo(connection.getOutputStream());
-    } catch (IOException e) {
+    } catch (IOException _) {
       // the caller or this target hung up
     }
   }

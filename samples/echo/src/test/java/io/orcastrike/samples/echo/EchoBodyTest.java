@@ -117,7 +117,7 @@ class EchoBodyTest {
       socket.getOutputStream().write("No.\n".getBytes(UTF_8));
       socket.shutdownOutput();
       socket.getInputStream().readAllBytes();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // the test ended first
     }
   }

@@ -74,7 +74,7 @@ class EchoTargetTest {
   private static boolean isAtEnd(Socket socket) throws IOException {
     try {
       return socket.getInputStream().read() == -1;
-    } catch (SocketException e) {
+    } catch (SocketException _) {
       return true; // reset, which is as good
     }
   }

@@ -34,7 +34,7 @@ record RunView(
         run.id(),
         run.progress(),
         report,
-        report.map(any -> run.deliveries()),
+        report.map(_ -> run.deliveries()),
         report.isPresent() ? Optional.of(Outcome.of(run.outcome())) : Optional.empty());
   }
 }

@@ -79,8 +79,8 @@ class EmbeddedLeaderTest {
         RedisTransport transport = RedisTransport.connect(redis.address())) {
       TestLoader tests = new EmbeddedLeader().tests(MavenLoader.builder().build());
       Swarm swarm = Swarm.on(transport).namespace("sample");
-      try (SwarmDrone one = Orca.drone(tests, swarm).name("one").start();
-          SwarmDrone two = Orca.drone(tests, swarm).name("two").start()) {
+      try (SwarmDrone _ = Orca.drone(tests, swarm).name("one").start();
+          SwarmDrone _ = Orca.drone(tests, swarm).name("two").start()) {
         JsonNode ended = drive(application);
 
         assertThat(ended.at("/report/info/drones"))

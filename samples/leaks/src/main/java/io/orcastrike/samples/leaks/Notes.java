@@ -86,9 +86,7 @@ public class Notes {
     return new Page(
         owner,
         database.query(
-            "select distinct text from note where owner = ?",
-            (row, number) -> row.getString(1),
-            owner));
+            "select distinct text from note where owner = ?", (row, _) -> row.getString(1), owner));
   }
 
   private ResponseEntity<List<String>> send(String account, Page page) {

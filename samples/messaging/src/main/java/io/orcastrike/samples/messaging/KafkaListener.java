@@ -86,7 +86,7 @@ final class KafkaListener {
       while (true) {
         consumer.poll(TIMEOUT).forEach(each -> onRecord.accept(each.key(), each.value()));
       }
-    } catch (WakeupException e) {
+    } catch (WakeupException _) {
       // stop() was called
     } catch (RuntimeException | Error e) {
       onDeath.accept(e);

@@ -85,7 +85,7 @@ public final class KafkaOrders implements LoadTest {
   @SuppressWarnings("FutureReturnValueIgnored") // the callback gets the failure
   private void send(String key, String order) {
     Callback onAcknowledgement =
-        (metadata, failure) -> {
+        (_, failure) -> {
           if (failure != null) {
             replies.fail(key, failure);
           }

@@ -78,8 +78,8 @@ class KafkaOrdersTest {
     Swarm swarm = Swarm.on(new InProcessTransport()).timeScale(0.5);
     String test = "com.acme:orders:1#" + KafkaOrders.class.getName();
     long before = ordersInBroker();
-    try (var a = Orca.drone(loader(folder.resolve("a"), repository), swarm).start();
-        var b = Orca.drone(loader(folder.resolve("b"), repository), swarm).start()) {
+    try (var _ = Orca.drone(loader(folder.resolve("a"), repository), swarm).start();
+        var _ = Orca.drone(loader(folder.resolve("b"), repository), swarm).start()) {
       RunReport report =
           Orca.test(loader(folder.resolve("leader"), repository), test)
               .on(swarm)
@@ -171,7 +171,7 @@ class KafkaOrdersTest {
     var listener =
         new KafkaListener(
             Target.of(broker),
-            (key, value) -> {
+            (_, value) -> {
               throw new IllegalStateException("cannot read " + value);
             },
             death::complete);
@@ -191,7 +191,7 @@ class KafkaOrdersTest {
     var first = new CompletableFuture<String>();
     var listener =
         new KafkaListener(
-            Target.of(broker), (key, value) -> first.complete(value), first::completeExceptionally);
+            Target.of(broker), (_, value) -> first.complete(value), first::completeExceptionally);
     Map<String, Object> settings = Map.of("bootstrap.servers", broker, "transactional.id", "shop");
     var text = new StringSerializer();
     try (var producer = new KafkaProducer<>(settings, text, text)) {

@@ -15,8 +15,7 @@ final class LocalShop {
   Map<String, String> start(Parameters parameters) throws IOException, SQLException {
     Postgres database = new Postgres();
     postgres = database;
-    service =
-        new OrderService(database.url(), parameters.text("synchronousCommit", "on"), entry -> {});
+    service = new OrderService(database.url(), parameters.text("synchronousCommit", "on"), _ -> {});
     return Map.of("server", service.url(), "database", database.url());
   }
 

@@ -116,9 +116,9 @@ final class OrderService implements AutoCloseable {
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.sendResponseHeaders(201, answer.length);
         exchange.getResponseBody().write(answer);
-      } catch (SQLException e) {
+      } catch (SQLException _) {
         exchange.sendResponseHeaders(503, -1);
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
     }
@@ -138,7 +138,7 @@ final class OrderService implements AutoCloseable {
       throws SQLException, IOException, InterruptedException {
     Entry entry;
     synchronized (log) {
-      List<Entry> entries = log.computeIfAbsent(event, key -> new ArrayList<>());
+      List<Entry> entries = log.computeIfAbsent(event, _ -> new ArrayList<>());
       entry = new Entry(event, entries.size() + 1, order.ref(), Instant.now());
       entries.add(entry);
     }

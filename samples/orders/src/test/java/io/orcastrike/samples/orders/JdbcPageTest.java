@@ -54,7 +54,7 @@ class JdbcPageTest {
             Orca.test(() -> ReflectionSupport.newInstance(test))
                 .parameter("server", server)
                 .parameter("connections", 1)
-                .secrets(name -> Optional.of("not checked"))
+                .secrets(_ -> Optional.of("not checked"))
                 .maxDuration(Duration.ofSeconds(1))
                 .maxLag(Duration.ofMinutes(1))
                 .start()

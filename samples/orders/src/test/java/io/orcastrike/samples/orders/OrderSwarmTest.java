@@ -51,8 +51,8 @@ class OrderSwarmTest {
 
   @AfterEach
   void stop() throws Exception {
-    try (RedisServer closedLast = redis;
-        Postgres closedFirst = postgres) {
+    try (RedisServer _ = redis;
+        Postgres _ = postgres) {
       for (DroneProcess drone : drones) {
         drone.kill();
       }
@@ -92,7 +92,7 @@ class OrderSwarmTest {
 
   @Test
   void reportsExactlyTheLostAndDuplicatedOrders(@TempDir Path folder) throws Exception {
-    Fault outage = duringRedisOutage(entry -> postgres.crash());
+    Fault outage = duringRedisOutage(_ -> postgres.crash());
     Fault faults =
         entry -> {
           outage.after(entry);
@@ -126,7 +126,7 @@ class OrderSwarmTest {
   /** The drone cannot have reported what it wrote between the death of Redis and its own. */
   @Test
   void neitherAccusesNorPassesWhenADroneIsKilled() throws Exception {
-    Fault faults = duringRedisOutage(entry -> drones.getFirst().kill());
+    Fault faults = duringRedisOutage(_ -> drones.getFirst().kill());
     try (OrderService service = new OrderService(postgres.url(), "on", faults)) {
       RunReport report = run(service.url());
       LedgerResult orders = report.ledger("orders").orElseThrow();

@@ -112,7 +112,7 @@ final class Shop {
       return new Answer(404, "no such item: " + number);
     }
     @Nullable String cart =
-        carts.computeIfPresent(session, (any, items) -> items + "item " + item + "\n");
+        carts.computeIfPresent(session, (_, items) -> items + "item " + item + "\n");
     return cart == null ? new Answer(401, "log in first") : new Answer(200, cart);
   }
 
@@ -130,7 +130,7 @@ final class Shop {
     try {
       int number = Integer.parseInt(text);
       return number < ITEMS ? number : -1;
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       return -1;
     }
   }

@@ -133,7 +133,7 @@ public final class ShopTarget implements AutoCloseable {
       byte[] body = answer.text().getBytes(UTF_8);
       exchange.sendResponseHeaders(answer.status(), body.length);
       exchange.getResponseBody().write(body);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt(); // closing: nobody waits for an answer
     }
   }

@@ -404,8 +404,7 @@ class BaselineTest {
     Runner runner = new Runner(console.console(), output, options, false);
     RunFiles files = runner.newFiles();
     files.store().conclude(launched, Deliveries.NONE);
-    return runner.finish(
-        files.store().conclusion(launched, Deliveries.NONE), files, (ended, summary) -> {});
+    return runner.finish(files.store().conclusion(launched, Deliveries.NONE), files, (_, _) -> {});
   }
 
   /** Returns what was printed, without its line breaks. */

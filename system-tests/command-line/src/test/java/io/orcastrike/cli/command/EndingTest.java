@@ -91,7 +91,7 @@ class EndingTest {
     RunOutcome told = files.store().conclude(report, deliveries);
     Conclusion conclusion = files.store().conclusion(report, deliveries);
 
-    assertThat(runner.finish(conclusion, files, (ended, summary) -> {})).isEqualTo(exitCode);
+    assertThat(runner.finish(conclusion, files, (_, _) -> {})).isEqualTo(exitCode);
     JsonNode json = new ObjectMapper().readTree(out.resolve("result.json").toFile());
     assertThat(json.get("exitCode").asInt()).isEqualTo(exitCode);
     assertThat(json.at("/answer/outcome").asText()).isEqualTo(outcome);

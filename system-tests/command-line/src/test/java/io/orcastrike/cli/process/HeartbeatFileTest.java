@@ -44,7 +44,7 @@ class HeartbeatFileTest {
   void rewritesPeriodicallyAndDeletesOnClose() throws Exception {
     Path file = folder.resolve("alive");
     try (HeartbeatFile alive = HeartbeatFile.start(file, () -> true, SOON)) {
-      Instant first = await(file, time -> true);
+      Instant first = await(file, _ -> true);
       await(file, time -> time.isAfter(first));
       alive.close();
       assertThat(folder).isEmptyDirectory();
@@ -88,7 +88,7 @@ class HeartbeatFileTest {
                 "drone",
                 Map.of(),
                 List.of("drone", "--on", "redis://" + redis.hostAndPort(), "--alive", "alive"))) {
-      Instant first = await(file, time -> true);
+      Instant first = await(file, _ -> true);
       await(file, time -> time.isAfter(first));
 
       redis.kill();

@@ -68,15 +68,15 @@ final class SimulatedSwarm implements Transport {
     Envelope received = decode(bytes);
     leader = received.header();
     switch (received.message()) {
-      case Message.RollCall unused when drones.isEmpty() -> appear();
-      case Message.Offer unused -> send(droneOf(channel), new Message.Reserve(false));
-      case Message.Invitation unused -> {
+      case Message.RollCall _ when drones.isEmpty() -> appear();
+      case Message.Offer _ -> send(droneOf(channel), new Message.Reserve(false));
+      case Message.Invitation _ -> {
         int drone = droneOf(channel);
         send(drone, new Message.Join("drone-" + drone, "1.2", digest, List.of()));
       }
       case Message.Start start -> {
         if (start.place() == 0) {
-          allSend(drone -> new Message.Confirm(start.t0()));
+          allSend(_ -> new Message.Confirm(start.t0()));
         }
       }
       case Message.LeaderHeartbeat heartbeat -> {
@@ -84,7 +84,7 @@ final class SimulatedSwarm implements Transport {
         t0 = heartbeat.go();
         boolean isReleased = heartbeat.order() == Message.Order.RELEASE;
         Message.Phase phase = isReleased ? Message.Phase.RELEASED : Message.Phase.RUNNING;
-        allSend(drone -> new Message.DroneHeartbeat(phase, 0, 0, 0, List.of()));
+        allSend(_ -> new Message.DroneHeartbeat(phase, 0, 0, 0, List.of()));
       }
       default -> {} // nothing is lost, so acknowledgements do not matter
     }

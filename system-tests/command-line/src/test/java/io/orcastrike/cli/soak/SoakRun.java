@@ -85,7 +85,7 @@ final class SoakRun implements SimulatedSwarm.World, Probe {
         .clock(clock)
         .probe(world)
         .results(ResultFiles.in(folder))
-        .sink(new ProgressLog(line -> {}))
+        .sink(new ProgressLog(_ -> {}))
         .sink(MicrometerSink.to(new SimpleMeterRegistry()))
         .sink(LivePage.open(0))
         .sink(new CountingSink(folder))

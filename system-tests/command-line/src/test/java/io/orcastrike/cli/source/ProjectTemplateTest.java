@@ -161,7 +161,7 @@ class ProjectTemplateTest {
     String local = "-Dmaven.repo.local=" + author.localRepository().root();
     String settings = settings(folder.resolve("global.xml")).toString();
     TestConsole console = new TestConsole().in(folder).with("PATH", System.getenv("PATH"));
-    new MavenProcess(console.console(), file -> true)
+    new MavenProcess(console.console(), _ -> true)
         .run(
             project,
             List.of("-gs", settings, local, "-Dmaven.test.skip=true", "deploy"),

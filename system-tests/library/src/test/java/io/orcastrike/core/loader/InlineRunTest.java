@@ -106,7 +106,7 @@ class InlineRunTest {
     Path other = Files.createDirectory(folder.resolve("other")).resolve("large.jar");
     List<Path> changed =
         List.of(libraries.get(0), libraries.get(1), Files.copy(libraries.get(0), other));
-    drone("changed", coordinates -> changed);
+    drone("changed", _ -> changed);
     drone("none", LibraryResolver.NONE);
     // With this drone, a quorum is still possible after the first refusal, so both arrive.
     drone("a", same);

@@ -163,7 +163,7 @@ public final class CheckCommand implements Callable<Integer> {
             ? new TestArgument(console, maven).loader(test, files::addAll)
             : packed.loader();
     PropertyHints hints = new PropertyHints(console);
-    try (ExitGuard guard = ExitGuard.begin(console.screen())) {
+    try (ExitGuard _ = ExitGuard.begin(console.screen())) {
       if (earlier != null && iteration != null) {
         Orca.Builder asked = Orca.test(loader, packed == null ? test : packed.name());
         return DebugRunPrinter.ofRepeat(console, common.verbose)

@@ -215,12 +215,12 @@ final class DebugRunPrinter {
         hasStepEnded = false;
       } else if (event instanceof IterationEvent.Step step && !step.phase()) {
         hasStepEnded = true;
-        step.failure().ifPresent(any -> failed.addAll(latest));
+        step.failure().ifPresent(_ -> failed.addAll(latest));
       } else if (event instanceof IterationEvent.Check check && !check.passed()) {
         failed.addAll(latest);
       }
     }
-    result.failure().ifPresent(any -> failed.addAll(latest));
+    result.failure().ifPresent(_ -> failed.addAll(latest));
     return failed;
   }
 
@@ -240,8 +240,8 @@ final class DebugRunPrinter {
       case IterationEvent.Check check ->
           "check " + check.name() + (check.passed() ? "" : " (failed)");
       case IterationEvent.Exchange exchange -> exchange.text().get().lines().findFirst().orElse("");
-      case IterationEvent.Trace trace -> "trace";
-      case IterationEvent.Pause pause -> "pause";
+      case IterationEvent.Trace _ -> "trace";
+      case IterationEvent.Pause _ -> "pause";
       case IterationEvent.Write write ->
           "write " + write.ledger() + (write.acknowledged() ? "" : " (failed)");
       case IterationEvent.Count count -> "count " + count.name();

@@ -150,7 +150,7 @@ public final class DroneCommand implements Callable<Integer> {
     LivenessMonitor heartbeat = new LivenessMonitor(console.clock());
     Path file = alive == null ? null : console.directory().resolve(alive);
     try (Transport transport = found.connectToServe(trusted, heartbeat::of, runWithin);
-        HeartbeatFile living = HeartbeatFile.start(file, heartbeat::heartbeats)) {
+        HeartbeatFile _ = HeartbeatFile.start(file, heartbeat::heartbeats)) {
       DroneBuilder builder =
           Orca.drone(tests(places), found.swarm(transport))
               .secrets(new TestEnvironment(console.environment()))
@@ -217,7 +217,7 @@ public final class DroneCommand implements Callable<Integer> {
         }
         Thread.sleep(BETWEEN_LOOKS);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -166,9 +166,8 @@ public final class FindCommand implements Callable<Integer> {
       finder = search.build();
       Trials trials = new Trials(finder, guard);
       var target = new SignalHandler.Target(finder::stop, finder::terminate, finder::abort);
-      try (SignalHandler signals = SignalHandler.end(target, console.screen());
-          SuspensionWatch watch =
-              SuspensionWatch.start(console.clock(), console.screen()::progress)) {
+      try (SignalHandler _ = SignalHandler.end(target, console.screen());
+          SuspensionWatch _ = SuspensionWatch.start(console.clock(), console.screen()::progress)) {
         result = finder.find(trials);
       }
     } catch (OptionException e) {

@@ -121,13 +121,13 @@ public final class ImportCommand implements Callable<Integer> {
   static <T> T within(Duration limit, Callable<T> work) throws CliException, InterruptedException {
     try {
       return TimeLimit.call(Thread.ofPlatform().daemon().name("orca-import"), limit, work);
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       throw tooLarge("not done after " + Formats.duration(limit));
     } catch (ExecutionException e) {
       switch (e.getCause()) {
         case CliException problem -> throw problem;
-        case StackOverflowError error -> throw tooLarge("a value is too long or too deeply nested");
-        case VirtualMachineError error ->
+        case StackOverflowError _ -> throw tooLarge("a value is too long or too deeply nested");
+        case VirtualMachineError _ ->
             throw tooLarge(
                 "out of memory, with a heap of %s; raise -Xmx in ORCA_JAVA_OPTS"
                     .formatted(Formats.bytes(Runtime.getRuntime().maxMemory())));

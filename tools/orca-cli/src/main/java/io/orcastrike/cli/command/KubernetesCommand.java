@@ -172,7 +172,7 @@ public final class KubernetesCommand {
       boolean terminal = console.screenCapabilities().terminal();
       Kubectl kubectl = new Kubectl(context, namespace);
       Path place = console.directory().resolve(folder);
-      try (ResultFolder claimed = Runner.claimFolder(console, out);
+      try (ResultFolder _ = Runner.claimFolder(console, out);
           ClusterRun run = new ClusterRun(kubectl, console, name)) {
         RunObjects objects = objects(name).drones(drones).both(maven.words()).lead(load.words());
         objects
@@ -186,7 +186,7 @@ public final class KubernetesCommand {
         run.create(objects);
         console.screen().line("waiting for the pods of " + name);
         String leader = run.awaitPods(drones);
-        try (SignalHandler signals = run.forwardSignals(leader)) {
+        try (SignalHandler _ = run.forwardSignals(leader)) {
           int exitCode = run.follow(leader, terminal, place);
           printResult(folder);
           return exitCode;

@@ -144,7 +144,7 @@ public final class LeadCommand implements Callable<Integer> {
     }
     int exitCode =
         new Runner(console, output, baseline, common.verbose)
-            .run(builder, test, (report, summary) -> summary.warnings(warnings));
+            .run(builder, test, (_, summary) -> summary.warnings(warnings));
     if (fetchWithin != null && output.out != null) {
       ResultsPickup.await(console.directory().resolve(output.out), fetchWithin);
     }

@@ -142,7 +142,7 @@ public final class ReportCommand implements Callable<Integer> {
       run = run.endsWith(ResultFolder.PREVIOUS) ? run.resolveSibling("") : run;
       Path file = console.directory().resolve(TestAddress.parse(test).file()).toRealPath();
       return !file.startsWith(run) && !run.startsWith(file) && InlineAddress.parse(test).isEmpty();
-    } catch (IOException | InvalidPathException e) {
+    } catch (IOException | InvalidPathException _) {
       // A path that leads nowhere is for the loader to report.
       return InlineAddress.parse(test).isEmpty() && !Coordinates.isCoordinates(test);
     }

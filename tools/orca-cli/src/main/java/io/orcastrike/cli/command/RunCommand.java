@@ -98,8 +98,7 @@ public final class RunCommand implements Callable<Integer> {
     if (requestLog != null) {
       builder.requestLog(console.directory().resolve(requestLog));
     }
-    try (HttpLog log =
-        httpLog == null ? null : HttpLog.open(console.directory().resolve(httpLog))) {
+    try (HttpLog _ = httpLog == null ? null : HttpLog.open(console.directory().resolve(httpLog))) {
       return new Runner(console, output, baseline, common.verbose).run(builder, test);
     }
   }

@@ -72,7 +72,7 @@ final class Runner {
 
   /** Runs a test, and returns the exit code. */
   int run(Orca.Builder builder, String test) throws CliException, InterruptedException {
-    return run(builder, test, (report, summary) -> {});
+    return run(builder, test, (_, _) -> {});
   }
 
   /**
@@ -85,7 +85,7 @@ final class Runner {
    */
   int run(Orca.Builder builder, String test, BiConsumer<RunReport, TextSummary> beforeAnswer)
       throws CliException, InterruptedException {
-    try (ResultFolder claimed = claimFolder(console, output.out)) {
+    try (ResultFolder _ = claimFolder(console, output.out)) {
       return runInFolder(builder, test, beforeAnswer);
     }
   }
@@ -122,7 +122,7 @@ final class Runner {
     // Prometheus classes are loaded only if requested.
     try (PrometheusEndpoint metrics =
             output.prometheus == null ? null : PrometheusEndpoint.open(console, output.prometheus);
-        LivePage opened = view.orElse(null);
+        LivePage _ = view.orElse(null);
         ExitGuard guard = ExitGuard.begin(console.screen())) {
       if (metrics != null) {
         builder.sink(metrics.sink());
@@ -132,15 +132,14 @@ final class Runner {
       view.ifPresent(page -> page.attach(run::stop, run::abort));
       live.ifPresent(terminal -> terminal.attach(run));
       var target = new SignalHandler.Target(run::stop, run::terminate, run::abort);
-      try (SignalHandler signals = SignalHandler.end(target, console.screen())) {
+      try (SignalHandler _ = SignalHandler.end(target, console.screen())) {
         RunReport report = await(run);
         Deliveries deliveries = run.deliveries();
         String runId = report.info().runId();
         return finish(
             files.store().conclusion(report, deliveries),
             files,
-            beforeAnswer.andThen(
-                (ended, summary) -> offerRecovery(summary, deliveries, files, runId)));
+            beforeAnswer.andThen((_, summary) -> offerRecovery(summary, deliveries, files, runId)));
       }
     }
   }
@@ -150,8 +149,7 @@ final class Runner {
   }
 
   private RunReport await(Run run) throws InterruptedException {
-    try (SuspensionWatch watch =
-        SuspensionWatch.start(console.clock(), console.screen()::progress)) {
+    try (SuspensionWatch _ = SuspensionWatch.start(console.clock(), console.screen()::progress)) {
       return run.await();
     }
   }

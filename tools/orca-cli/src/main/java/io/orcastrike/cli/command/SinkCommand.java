@@ -61,7 +61,7 @@ public final class SinkCommand {
             "missing required option --sink", "--sink elasticsearch:https://localhost:9200");
       }
       boolean isComplete = true;
-      for (ResultSink sink : sinks.sinks(console, run -> place)) {
+      for (ResultSink sink : sinks.sinks(console, _ -> place)) {
         Delivery delivery = deliver(place, IntervalSink.required(sink));
         console.printSummary("%s: %s%n".formatted(delivery.sink(), delivery.text()));
         isComplete &= delivery.complete();

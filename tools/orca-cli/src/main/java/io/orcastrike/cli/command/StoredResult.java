@@ -36,7 +36,7 @@ record StoredResult(Path file, Conclusion conclusion) {
     Path file = isFolder ? given.resolve(ResultJson.NAME) : given;
     try {
       return new StoredResult(file, ResultJson.readConclusion(console.directory().resolve(file)));
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       if (isPending(console.directory().resolve(given))) {
         throw CliException.of(
             "the run has no result yet",

@@ -42,7 +42,7 @@ record FilePermissionChecks(Path file, boolean secret) implements Check {
   private boolean isOpen() throws IOException {
     try {
       return Files.getPosixFilePermissions(file).stream().anyMatch(OPEN::contains);
-    } catch (UnsupportedOperationException e) {
+    } catch (UnsupportedOperationException _) {
       return false; // not a POSIX file system
     }
   }
@@ -60,9 +60,9 @@ record FilePermissionChecks(Path file, boolean secret) implements Check {
                     allowed + " is world-writable",
                     "anyone could make the drone run their code: chmod o-w " + allowed)
                 : CheckOutcome.ok("allowed tests", allowed.toString()));
-      } catch (UnsupportedOperationException e) {
+      } catch (UnsupportedOperationException _) {
         return List.of(CheckOutcome.ok("allowed tests", allowed.toString()));
-      } catch (IOException e) {
+      } catch (IOException _) {
         return List.of(
             CheckOutcome.trouble(
                 "allowed tests", allowed + " is not accessible", "ls -ld " + allowed));

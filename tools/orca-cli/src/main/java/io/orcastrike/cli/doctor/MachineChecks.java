@@ -61,7 +61,7 @@ final class MachineChecks implements Check {
   private static Optional<String> line(String file) {
     try {
       return Files.readAllLines(Path.of(file)).stream().findFirst();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty(); // not Linux
     }
   }
@@ -154,7 +154,7 @@ final class MachineChecks implements Check {
       Path file = Files.createTempFile(folder, "orca-doctor", "");
       Files.delete(file);
       return freeSpace(folder, Files.getFileStore(folder).getUsableSpace());
-    } catch (IOException e) {
+    } catch (IOException _) {
       return CheckOutcome.trouble("temporary files", "cannot write to " + folder, ELSEWHERE);
     }
   }

@@ -18,7 +18,7 @@ record TimeLimitedCheck(String name, Duration max, Check check) implements Check
     try {
       return TimeLimit.call(
           Thread.ofPlatform().daemon().name("orca-doctor-" + name), max, check::run);
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       return List.of(
           CheckOutcome.trouble(
               name,

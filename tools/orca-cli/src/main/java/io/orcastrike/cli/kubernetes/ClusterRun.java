@@ -152,7 +152,7 @@ public final class ClusterRun implements AutoCloseable {
     try {
       return ClusterWarning.of(
           name, kubectl.ask("", "get", "events", "-o", "json", "--field-selector=type=Warning"));
-    } catch (CliException e) {
+    } catch (CliException _) {
       printOnce("warning: cannot list events, so a pod that the cluster rejects is not reported");
       return List.of();
     }
@@ -213,9 +213,9 @@ public final class ClusterRun implements AutoCloseable {
   public SignalHandler forwardSignals(String pod) {
     return SignalHandler.end(
         new SignalHandler.Target(
-            stop -> Thread.ofVirtual().start(() -> signal(pod, "INT")),
-            terminate -> Thread.ofVirtual().start(() -> signal(pod, "TERM")),
-            abort -> {}), // the leader counts signals too, and aborts at the second
+            _ -> Thread.ofVirtual().start(() -> signal(pod, "INT")),
+            _ -> Thread.ofVirtual().start(() -> signal(pod, "TERM")),
+            _ -> {}), // the leader counts signals too, and aborts at the second
         console.screen());
   }
 
@@ -226,7 +226,7 @@ public final class ClusterRun implements AutoCloseable {
       kubectl.call("", "exec", LEADER, pod, "--", "/bin/bash", "-c", script);
     } catch (CliException e) {
       console.screen().line("cannot stop the leader: " + e.getMessage());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -262,7 +262,7 @@ public final class ClusterRun implements AutoCloseable {
     }
     try {
       printObstacles(pods(kubectl.ask("", listPods())));
-    } catch (CliException e) {
+    } catch (CliException _) {
       printObstacles(List.of(leader)); // the verdict does not need the other pods
     }
     return leader.runExitCode();
@@ -328,7 +328,7 @@ public final class ClusterRun implements AutoCloseable {
     try {
       kubectl.call("", "exec", LEADER, pod, "--", "rm", UNFETCHED);
       return true;
-    } catch (CliException e) {
+    } catch (CliException _) {
       return false;
     }
   }
@@ -358,7 +358,7 @@ public final class ClusterRun implements AutoCloseable {
       kubectl.call("", "delete", KINDS, "--selector=" + OF_RUN + name, "--wait=false");
     } catch (CliException e) {
       console.screen().line("cannot delete the run's objects from the cluster: " + e.getMessage());
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

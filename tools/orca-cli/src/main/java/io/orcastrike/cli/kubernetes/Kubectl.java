@@ -96,13 +96,13 @@ public final class Kubectl {
         CompletableFuture<Process> ended = process.onExit().orTimeout(MAX_SECONDS, SECONDS);
         var _ =
             ended.exceptionally(
-                late -> {
+                _ -> {
                   process.toHandle().destroyForcibly();
                   return process;
                 });
         try (OutputStream in = process.getOutputStream()) {
           in.write(input.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
+        } catch (IOException _) {
           // It exited without reading; stderr says why.
         }
         String printed =

@@ -84,7 +84,7 @@ public final class BuildSettings {
     if (command.optionsMap().containsKey("--launch-run")) {
       String run = environment.getOrDefault("ORCA_LAUNCH_RUN", "");
       String check = environment.getOrDefault("ORCA_LAUNCH_CHECK", "");
-      arguments.add("--launch-run=" + run + repeated(name -> true));
+      arguments.add("--launch-run=" + run + repeated(_ -> true));
       arguments.add("--launch-run-without-baseline=" + run + repeated(name -> !isOfBaseline(name)));
       arguments.add("--launch-check=" + check + repeated(BuildSettings::isOfCheck));
     }

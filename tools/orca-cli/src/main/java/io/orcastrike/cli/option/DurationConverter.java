@@ -14,7 +14,7 @@ public final class DurationConverter implements ITypeConverter<Duration> {
   public Duration convert(String text) {
     try {
       return Parameters.of(Map.of("time", text)).duration("time", Duration.ZERO);
-    } catch (ParameterException e) {
+    } catch (ParameterException _) {
       throw new TypeConversionException(
           "must be a duration such as 250ms, 2s, 1.5m or 1h, was \"%s\"".formatted(text));
     }

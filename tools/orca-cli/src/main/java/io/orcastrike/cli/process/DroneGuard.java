@@ -72,7 +72,7 @@ public final class DroneGuard implements AutoCloseable {
   public static DroneGuard begin(
       SwarmDrone drone, BooleanSupplier isInService, Duration finishWithin, Screen screen) {
     DroneGuard guard = new DroneGuard(drone, isInService, screen);
-    guard.signals.listen((name, verdict) -> guard.drain(verdict, finishWithin));
+    guard.signals.listen((_, verdict) -> guard.drain(verdict, finishWithin));
     Runtime.getRuntime().addShutdownHook(guard.exitHook);
     guard.installHandler();
     Thread.ofPlatform().name("orca-heap-watch").daemon().start(guard::watchHeap);
@@ -103,7 +103,7 @@ public final class DroneGuard implements AutoCloseable {
     }
     try {
       drone.drain(max);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -194,7 +194,7 @@ public final class DroneGuard implements AutoCloseable {
         reserve[attempt] = null;
         try {
           drone.abort(reason(error));
-        } catch (OutOfMemoryError e) {
+        } catch (OutOfMemoryError _) {
           // The next attempt frees more.
         }
         LockSupport.parkNanos(PAUSE_NANOS); // the transport sends in the background
@@ -208,7 +208,7 @@ public final class DroneGuard implements AutoCloseable {
   private void printNotice() {
     try {
       err.write(notice);
-    } catch (IOException | OutOfMemoryError e) {
+    } catch (IOException | OutOfMemoryError _) {
       // The leader may still be told.
     }
   }
@@ -220,7 +220,7 @@ public final class DroneGuard implements AutoCloseable {
     Thread.setDefaultUncaughtExceptionHandler(previousHandler);
     try {
       Runtime.getRuntime().removeShutdownHook(exitHook);
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException _) {
       // The process is already ending.
     }
   }

@@ -45,7 +45,7 @@ public final class ExitGuard implements AutoCloseable {
     reported.countDown();
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException _) {
       // the process is ending already, and the hook waits for this
     }
   }
@@ -59,7 +59,7 @@ public final class ExitGuard implements AutoCloseable {
     begun.abort(EXIT);
     try {
       reported.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     screen.leaving();

@@ -73,7 +73,7 @@ public final class HeapGuard implements Thread.UncaughtExceptionHandler {
       if (action != null) {
         action.accept(reason);
       }
-    } catch (IOException | OutOfMemoryError e) {
+    } catch (IOException | OutOfMemoryError _) {
       // The deadline ends the process.
     }
   }

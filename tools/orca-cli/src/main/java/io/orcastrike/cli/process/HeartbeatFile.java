@@ -76,7 +76,7 @@ public final class HeartbeatFile implements AutoCloseable {
           failed = !tryToWrite(/* logsFailure= */ !failed);
         }
       } while (!ended.await(every.toNanos(), TimeUnit.NANOSECONDS));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -108,7 +108,7 @@ public final class HeartbeatFile implements AutoCloseable {
       thread.join(every);
       Files.deleteIfExists(file);
       Files.deleteIfExists(next);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (IOException e) {
       LOG.warn("cannot delete {}: {}", file, e.toString());

@@ -41,7 +41,7 @@ public final class SuspensionWatch implements AutoCloseable {
         }
         before = now;
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -16,7 +16,7 @@ public final class TemporaryFile {
   public static Path create(String prefix, String suffix) throws CliException {
     try {
       return Files.createTempFile(prefix, suffix);
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw CliException.of(
           "cannot write to the temporary folder",
           System.getProperty("java.io.tmpdir"),

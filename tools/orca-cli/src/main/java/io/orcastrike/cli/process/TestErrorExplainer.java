@@ -89,8 +89,8 @@ public final class TestErrorExplainer {
         "cannot write the run's files: " + reason,
         "the --out folder (orca-out by default)",
         switch (thrown.getCause()) {
-          case FolderInUseException inUse -> "two runs were given the same folder";
-          case ForeignFileException foreign ->
+          case FolderInUseException _ -> "two runs were given the same folder";
+          case ForeignFileException _ ->
               "the file is yours, another tool's or damaged, so Orca neither moves nor replaces it";
           case null, default ->
               "the folder is in use, is a file or is not writable, or the disk is full";

@@ -119,7 +119,7 @@ record BuildProcess(Console console, String program) {
   private static String read(Path log) throws IOException {
     try {
       return Files.readString(log);
-    } catch (CharacterCodingException e) {
+    } catch (CharacterCodingException _) {
       Charset system =
           Charset.forName(System.getProperty("native.encoding"), StandardCharsets.ISO_8859_1);
       return new String(Files.readAllBytes(log), system);

@@ -249,7 +249,7 @@ public final class JavaSource {
         if (zip.getEntry(file) != null) {
           return true;
         }
-      } catch (IOException e) {
+      } catch (IOException _) {
         // The compiler reports a library that it cannot read.
       }
     }

@@ -104,6 +104,6 @@ final class MavenProcess {
             .map(line -> line.replaceFirst("(-> )?\\[Help \\d+\\].*", "").stripTrailing())
             .toList();
     return (errors.isEmpty() ? output : new BuildProcess.Output(output.exitCode(), errors))
-        .excerpt(line -> true);
+        .excerpt(_ -> true);
   }
 }

@@ -93,7 +93,7 @@ final class NamedFiles extends TreePathScanner<@Nullable Void, @Nullable Void> {
     if (tree != null && getCurrentPath() != null) {
       TreePath path = new TreePath(getCurrentPath(), tree);
       switch (tree) {
-        case MethodInvocationTree call -> calls.add(path);
+        case MethodInvocationTree _ -> calls.add(path);
         case VariableTree variable when variable.getInitializer() != null ->
             assign(path, new TreePath(path, variable.getInitializer()));
         case AssignmentTree change ->
@@ -113,7 +113,7 @@ final class NamedFiles extends TreePathScanner<@Nullable Void, @Nullable Void> {
 
   private void assign(TreePath variable, TreePath value) {
     if (trees.getElement(variable) instanceof VariableElement element) {
-      assignments.computeIfAbsent(element, any -> new ArrayList<>()).add(value);
+      assignments.computeIfAbsent(element, _ -> new ArrayList<>()).add(value);
     }
   }
 

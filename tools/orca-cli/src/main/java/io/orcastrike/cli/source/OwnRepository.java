@@ -30,7 +30,7 @@ public record OwnRepository(Path folder) {
     try (DirectoryStream<Path> versions =
         Files.newDirectoryStream(folder.resolve("io/orcastrike/orca-api"), Files::isDirectory)) {
       return versions.iterator().next().getFileName().toString();
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw CliException.of(
           "Orca's libraries were not found",
           folder,

@@ -91,7 +91,7 @@ public final class ProjectTemplate {
             .map(text -> gradle ? text.replace("'", "%27") : text.replace("&", "&amp;"))
             .orElse(gradle ? REPOSITORY_FOLDER : PROJECT_URL + REPOSITORY_FOLDER);
     sources.replaceAll(
-        (path, source) ->
+        (_, source) ->
             read(source)
                 .replaceAll("(?m)^\\$" + protocol + " ?", "")
                 .replaceAll("(?m)^\\$(HTTP|GRPC).*\\R", "")

@@ -150,7 +150,7 @@ public record SwarmTestArgument(
   private static @Nullable TestAddress address(String given) {
     try {
       return TestAddress.parse(given);
-    } catch (InvalidPathException e) {
+    } catch (InvalidPathException _) {
       return null;
     }
   }

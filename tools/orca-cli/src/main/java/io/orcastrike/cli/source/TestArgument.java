@@ -23,7 +23,7 @@ public record TestArgument(Console console, MavenOptions maven) {
 
   /** Returns a loader for a test. Sources are compiled immediately. */
   public TestLoader loader(String test) throws CliException, InterruptedException {
-    return loader(test, files -> {});
+    return loader(test, _ -> {});
   }
 
   /** Like {@link #loader(String)}, and reports the files that travel with a .java file. */
@@ -32,7 +32,7 @@ public record TestArgument(Console console, MavenOptions maven) {
     TestAddress address;
     try {
       address = TestAddress.parse(test);
-    } catch (InvalidPathException e) {
+    } catch (InvalidPathException _) {
       if (Coordinates.isCoordinates(test)) { // Windows rejects colons in file names
         return maven.loader(console).allowAll().build();
       }

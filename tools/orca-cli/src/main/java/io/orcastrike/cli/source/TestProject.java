@@ -48,7 +48,7 @@ public abstract class TestProject {
       if (file.startsWith(folder) || isTrustedUser(ownerOf(file))) {
         return true;
       }
-    } catch (UnsupportedOperationException e) {
+    } catch (UnsupportedOperationException _) {
       return true; // no POSIX owners, as on Windows
     } catch (IOException e) {
       reason = "cannot check its owner: " + e;

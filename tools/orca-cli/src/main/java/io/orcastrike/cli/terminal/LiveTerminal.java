@@ -133,7 +133,7 @@ public final class LiveTerminal implements ResultSink {
           TimeUnit.MILLISECONDS.sleep(BETWEEN_DRAWINGS_MILLIS);
         }
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } finally {
       screen.restore();

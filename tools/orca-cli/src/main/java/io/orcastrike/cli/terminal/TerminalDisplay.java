@@ -67,7 +67,7 @@ final class TerminalDisplay implements AutoCloseable {
   int key(long millis) {
     try {
       return terminal.reader().read(millis);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return NonBlockingReader.READ_EXPIRED;
     }
   }

@@ -21,7 +21,7 @@ final class Terminals {
             || target.startsWith("/dev/tty")
             || target.equals("/dev/console");
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
     return Streams.HAVE_CONSOLE;
@@ -38,7 +38,7 @@ final class Terminals {
       String stat = Files.readString(Path.of("/proc/self/stat"));
       String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
       return fields[2].equals(fields[5]); // its process group is the terminal's
-    } catch (IOException e) {
+    } catch (IOException _) {
       return true; // no /proc here
     }
   }

@@ -74,8 +74,7 @@ class BaselineCheckTest {
     RunFiles files = runner.newFiles();
     files.store().conclude(report, Deliveries.NONE);
     int exitCode =
-        runner.finish(
-            files.store().conclusion(report, Deliveries.NONE), files, (ended, summary) -> {});
+        runner.finish(files.store().conclusion(report, Deliveries.NONE), files, (_, _) -> {});
     return new Ending(exitCode, streams.out().strip());
   }
 }

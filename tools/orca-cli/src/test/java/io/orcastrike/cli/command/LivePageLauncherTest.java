@@ -64,7 +64,7 @@ class LivePageLauncherTest {
           folder.resolve("Waiting.java"), Sources.waiting("Waiting", target.getLocalPort()));
       target.setSoTimeout(50_000);
       Thread.ofPlatform().start(exitCode);
-      try (Socket iteration = target.accept()) {
+      try (Socket _ = target.accept()) {
         assertThat(press(button)).isEqualTo(202);
       }
     }

@@ -125,7 +125,7 @@ class PrometheusEndpointTest {
   /** Its page could read along by a name of its own that leads to loopback. */
   @Test
   void rejectsForeignHost() throws Exception {
-    try (PrometheusEndpoint page = PrometheusEndpoint.open(console.console(), anyPort())) {
+    try (PrometheusEndpoint _ = PrometheusEndpoint.open(console.console(), anyPort())) {
       assertThat(get("metrics").statusCode()).isEqualTo(200);
       Matcher address = ADDRESS.matcher(console.err());
       assertThat(address.find()).isTrue();
@@ -173,7 +173,7 @@ class PrometheusEndpointTest {
   private static void read(String url, AtomicReference<String> last) {
     try (var page = URI.create(url).toURL().openStream()) {
       last.set(new String(page.readAllBytes(), java.nio.charset.StandardCharsets.UTF_8));
-    } catch (IOException e) {
+    } catch (IOException _) {
       // not there yet, or no more
     }
   }

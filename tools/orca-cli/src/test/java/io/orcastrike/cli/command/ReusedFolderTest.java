@@ -72,7 +72,7 @@ class ReusedFolderTest {
 
   @Test
   void blamesOnlyTheOtherRunForAFolderInUse() {
-    try (ResultFolder other = ResultFolder.claim(folder.resolve("out"))) {
+    try (ResultFolder _ = ResultFolder.claim(folder.resolve("out"))) {
       assertThat(console.run("demo", "--out", "out")).isEqualTo(2);
     }
 

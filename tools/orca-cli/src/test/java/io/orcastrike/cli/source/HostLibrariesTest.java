@@ -25,7 +25,7 @@ class HostLibrariesTest {
   @TempDir Path folder;
 
   static Stream<HostLibrary> libraries() {
-    return Stream.concat(HostLibrary.shared().stream(), HostLibrary.copied(file -> false).stream());
+    return Stream.concat(HostLibrary.shared().stream(), HostLibrary.copied(_ -> false).stream());
   }
 
   @ParameterizedTest

@@ -32,7 +32,7 @@ final class Advice {
         isPostgres && !hasDatabaseProbe ? ". To see the statements, add --database JDBC_URL" : "";
     return candidate
         .shortage()
-        .filter(any -> !(candidate.chain().getLast() instanceof Link.UnusedForATime))
+        .filter(_ -> !(candidate.chain().getLast() instanceof Link.UnusedForATime))
         .map(it -> against(it, candidate))
         .or(() -> ofEnd(candidate, isPostgres && hasDatabaseProbe && flaws(candidate).isEmpty()))
         .map(it -> it + offer);
@@ -56,7 +56,7 @@ final class Advice {
           Optional.of(
               "unless you paused the database yourself, check its machine, and the network that"
                   + " leads to it");
-      case Link.UnusedForATime it ->
+      case Link.UnusedForATime _ ->
           Optional.of(
               "look in the service's log for failed attempts to connect, or for a job at that"
                   + " time");
@@ -94,10 +94,10 @@ final class Advice {
       case Link.Holding it
           when it.waiting().activity() == Activity.LOCK && candidate.isPoolOrQueue() ->
           Optional.of("move slow work out of the locked block, which keeps the pool occupied");
-      case Link.OfThreads it
+      case Link.OfThreads _
           when candidate.sqlDatabase().isPresent() && candidate.blame().kind() == Kind.NETWORK_IO ->
           Optional.of(READ_PLAN);
-      case Link.OfThreads it
+      case Link.OfThreads _
           when candidate.sqlDatabase().isPresent()
               && candidate.blame().kind() == Kind.THREAD_POOL
               && !areStatementsSound ->

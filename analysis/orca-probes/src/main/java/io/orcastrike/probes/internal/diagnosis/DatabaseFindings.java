@@ -190,7 +190,7 @@ final class DatabaseFindings {
             .anyMatch(it -> computeInClient(it) || busy < HALF * it.count());
     StatementFlaws all = new StatementFlaws(database, seconds);
     return all.mostWasteful()
-        .filter(any -> isInClient)
+        .filter(_ -> isInClient)
         .or(all::heavyWithFlaw)
         .or(all::mostWasteful)
         .map(

@@ -82,8 +82,7 @@ public class Observations implements Analysis {
   /** Returns the recorder for the dumps of a JVM. */
   public synchronized DumpRecorder ofJvm(String source, Recorder recorder) {
     DumpHistory history =
-        dumps.computeIfAbsent(
-            source, any -> new DumpHistory(recorder.mask(source), recorder::mask));
+        dumps.computeIfAbsent(source, _ -> new DumpHistory(recorder.mask(source), recorder::mask));
     return new DumpRecorder() {
       @Override
       public void dumped(Instant time, ThreadDump dump) {
@@ -112,7 +111,7 @@ public class Observations implements Analysis {
   public synchronized DatabaseRecorder ofDatabase(String source, Recorder recorder) {
     DatabaseHistory history =
         databases.computeIfAbsent(
-            source, any -> new DatabaseHistory(recorder.mask(source), recorder::mask));
+            source, _ -> new DatabaseHistory(recorder.mask(source), recorder::mask));
     return new DatabaseRecorder() {
       @Override
       public void executed(Instant from, Instant to, Map<String, Usage> statements) {

@@ -52,7 +52,7 @@ final class Places {
     threads.forEach(
         (thread, number) -> {
           Key key = new Key(thread.site().label(), thread.description(), pool);
-          places.computeIfAbsent(key, any -> new Threads()).add(thread, 1.0 * number / dumps);
+          places.computeIfAbsent(key, _ -> new Threads()).add(thread, 1.0 * number / dumps);
         });
   }
 

@@ -310,8 +310,7 @@ final class RequestLines {
   /** Returns the candidate for the threads at a bottleneck, and the requests that wait for them. */
   Optional<CandidateFinding> bottleneckCandidate(double waiting) {
     return bottleneck.map(
-        any ->
-            candidate(atBottleneck.usual(holdups()), atBottleneck.count() + waiting, bottleneck));
+        _ -> candidate(atBottleneck.usual(holdups()), atBottleneck.count() + waiting, bottleneck));
   }
 
   CandidateFinding follow(BusyPool pool, double requests) {
@@ -379,7 +378,7 @@ final class RequestLines {
 
   /** Returns the threads that were deadlocked at the end, however fast the other requests were. */
   static Optional<CandidateFinding> deadlock(DumpHistory history) {
-    List<ThreadDump> dumps = history.of(second -> true);
+    List<ThreadDump> dumps = history.of(_ -> true);
     Threads last = Threads.of(dumps.subList(Math.max(0, dumps.size() - 1), dumps.size()));
     Threads stuck = last.only(SampledThread::isStuck);
     if (stuck.count() == 0) {

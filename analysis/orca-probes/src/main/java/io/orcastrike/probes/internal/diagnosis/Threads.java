@@ -99,7 +99,7 @@ final class Threads {
     counts.forEach(
         (thread, number) -> {
           for (K key : keys.apply(thread)) {
-            groups.computeIfAbsent(key, any -> new Threads()).add(thread, number);
+            groups.computeIfAbsent(key, _ -> new Threads()).add(thread, number);
           }
         });
     return groups;

@@ -97,7 +97,7 @@ final class JmxCalls implements InvocationHandler {
         if (each.getInputStream().read() == PONG) {
           return each;
         }
-      } catch (IOException e) {
+      } catch (IOException _) {
         // try the next one, or connect again
       }
       each.close();

@@ -107,7 +107,7 @@ final class JmxPort implements RMIServer {
     try {
       here.getVersion();
       return here;
-    } catch (RemoteException notHere) {
+    } catch (RemoteException _) {
       return stated;
     }
   }

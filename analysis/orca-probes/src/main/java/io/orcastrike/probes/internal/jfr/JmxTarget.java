@@ -236,7 +236,7 @@ public final class JmxTarget {
   private static boolean hasOwnNetwork(long pid) {
     try {
       return !Files.isSameFile(Path.of("/proc/self/ns/net"), Path.of("/proc/" + pid + "/ns/net"));
-    } catch (IOException notLinuxOrAnotherUser) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -70,7 +70,7 @@ final class RemoteRecording implements AutoCloseable {
       if (options.stream().noneMatch(option -> option.contains("stackdepth="))) {
         Sampler.command(server, "jfrConfigure", "stackdepth=" + CostSamples.STACK_DEPTH);
       }
-    } catch (JMException | JMRuntimeException | SecurityException e) {
+    } catch (JMException | JMRuntimeException | SecurityException _) {
       // If stacks are then cut, a warning names the option.
     }
   }

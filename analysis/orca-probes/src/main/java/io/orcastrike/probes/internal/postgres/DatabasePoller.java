@@ -85,7 +85,7 @@ public final class DatabasePoller implements AutoCloseable {
         thread.interrupt();
         thread.join(PATIENCE.dividedBy(2));
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       thread.interrupt();
       Thread.currentThread().interrupt();
     }
@@ -98,7 +98,7 @@ public final class DatabasePoller implements AutoCloseable {
         mayRetry = connectAndPoll();
         tried.countDown();
       } while (mayRetry && !closing.await(isDown || silence.lasts() ? 250 : 1_000, MILLISECONDS));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) { // may quote the server, so it must not be printed as it is
       failure = "unexpected answer: " + e;

@@ -65,14 +65,14 @@ final class MetricsPage {
         }
       }
       add(new SeriesName(metric, Map.copyOf(labels)), scanner.value());
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       // One malformed line leaves the others usable.
     }
   }
 
   /** Leaves out the largest metric as a whole, since a part of it would give wrong sums. */
   private void add(SeriesName series, double value) {
-    samples.computeIfAbsent(series.metric(), key -> new LinkedHashMap<>()).put(series, value);
+    samples.computeIfAbsent(series.metric(), _ -> new LinkedHashMap<>()).put(series, value);
     parts.merge(series.metric(), 1 + series.labels().size(), Integer::sum);
     allParts += 1 + series.labels().size();
     if (allParts > MAX_PARTS) {

@@ -58,7 +58,7 @@ final class PageRecorder {
   private void require(String name) {
     try {
       selectors.add(SeriesSelector.of(name));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       // It may be another probe's. If not, the threshold reports that it has no data.
     }
   }

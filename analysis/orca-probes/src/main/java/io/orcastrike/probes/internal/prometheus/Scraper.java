@@ -82,7 +82,7 @@ public final class Scraper implements AutoCloseable {
         thread.interrupt();
         thread.join(PATIENCE);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       thread.interrupt();
       Thread.currentThread().interrupt();
     }
@@ -101,7 +101,7 @@ public final class Scraper implements AutoCloseable {
         NANOSECONDS.sleep(due - System.nanoTime()); // a short period would give an erratic rate
         scrape();
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       if (successes > 0) {
         failed(NO_ANSWER);
       }
@@ -117,7 +117,7 @@ public final class Scraper implements AutoCloseable {
     Thread.Builder request = Thread.ofVirtual().name("orca-metrics-request");
     try {
       record(TimeLimit.call(request, timeout, () -> endpoint.scrape(client, pages::isWanted)));
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       failed(NO_ANSWER);
     } catch (ExecutionException e) {
       Throwable cause = Objects.requireNonNullElse(e.getCause(), e);

@@ -63,7 +63,7 @@ public enum Instances {
       if (maySplitLoad(host, List.of(InetAddress.getAllByName(host)))) {
         recorder.severalAddresses();
       }
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       // The probe reports that itself, unless a proxy resolves the name for it.
     }
   }

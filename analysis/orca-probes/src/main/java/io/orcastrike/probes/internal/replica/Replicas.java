@@ -108,7 +108,7 @@ public final class Replicas implements AutoCloseable {
     try {
       List<InetAddress> all = resolver.addresses(name);
       return all.stream().filter(one -> one.getClass() == all.getFirst().getClass()).toList();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return List.of();
     }
   }
@@ -120,7 +120,7 @@ public final class Replicas implements AutoCloseable {
       }
       // The JVM's cache may hide a replica that joined lately. Unlike DNS, it is case-sensitive.
       noteUnseen(resolve(host.toUpperCase(Locale.ROOT)));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -158,7 +158,7 @@ public final class Replicas implements AutoCloseable {
       }
       return;
     }
-    Recorder own = recorders.computeIfAbsent(address, any -> recorder.replica(literal(address)));
+    Recorder own = recorders.computeIfAbsent(address, _ -> recorder.replica(literal(address)));
     if (isLate) {
       own.missed(CHANGED);
     }
@@ -176,7 +176,7 @@ public final class Replicas implements AutoCloseable {
       for (Watch watch : stopping) {
         watch.thread.join();
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -223,7 +223,7 @@ public final class Replicas implements AutoCloseable {
           }
           pause *= 2;
         }
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
       if (hasLeft) {
@@ -231,9 +231,8 @@ public final class Replicas implements AutoCloseable {
       }
     }
 
-    @SuppressWarnings("try") // the session is only closed
     private boolean attempt(boolean isLate) throws InterruptedException {
-      try (AutoCloseable started = watcher.start(address, own)) {
+      try (AutoCloseable _ = watcher.start(address, own)) {
         if (isLate) {
           own.missed(CHANGED);
         }

@@ -55,7 +55,7 @@ public final class RecordedStacks {
     }
     return stacks.computeIfAbsent(
         trace,
-        any -> new Stack(trace.getFrames().stream().flatMap(at -> classify(at).stream()).toList()));
+        _ -> new Stack(trace.getFrames().stream().flatMap(at -> classify(at).stream()).toList()));
   }
 
   private Optional<ClassifiedFrame> classify(RecordedFrame frame) {
@@ -68,7 +68,7 @@ public final class RecordedStacks {
     int line = frame.getLineNumber();
     return frames.computeIfAbsent(
         List.of(type, name, line),
-        key ->
+        _ ->
             ClassifiedFrame.isGenerated(type)
                 ? Optional.empty()
                 : Optional.of(ClassifiedFrame.of(type, name, line, packages)));

@@ -309,7 +309,7 @@ final class RequestThreads {
   }
 
   private ThreadActivity onStack(DumpedThread thread) {
-    return activities.computeIfAbsent(thread, any -> ThreadActivity.of(thread, hikariPool));
+    return activities.computeIfAbsent(thread, _ -> ThreadActivity.of(thread, hikariPool));
   }
 
   private boolean isReady(DumpedThread thread) {
@@ -321,8 +321,7 @@ final class RequestThreads {
     return switch (activity.kind()) {
       case LOCK -> owners.get(thread.awaited);
       case POOL, PERMIT ->
-          inTurn(
-              users.computeIfAbsent(activity.resource(), any -> candidates(activity)).likeliest());
+          inTurn(users.computeIfAbsent(activity.resource(), _ -> candidates(activity)).likeliest());
       case LOGGING -> thread.awaited.isEmpty() ? null : inTurn(logging);
       case CARRIER -> inTurn(mounted);
       default -> null;

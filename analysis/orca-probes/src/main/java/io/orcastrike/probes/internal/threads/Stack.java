@@ -116,7 +116,7 @@ record Stack(List<ClassifiedFrame> frames) {
     }
     return frames.stream().takeWhile(frame -> !frame.is(Role.CHAIN)).toList().reversed().stream()
         .takeWhile(frame -> frame.is(Role.FILTER))
-        .reduce((outer, inner) -> inner)
+        .reduce((_, inner) -> inner)
         .map(ClassifiedFrame::asSite);
   }
 

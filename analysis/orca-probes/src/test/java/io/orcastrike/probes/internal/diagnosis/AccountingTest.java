@@ -130,7 +130,7 @@ class AccountingTest {
   @Test
   void joinsABottleneckAndItsQueue() {
     target
-        .threads(second -> Map.of(RESERVE, 1))
+        .threads(_ -> Map.of(RESERVE, 1))
         .series(QUEUE, "waiting for a worker", inSlowSeconds(190));
 
     assertThat(texts(target))
@@ -144,7 +144,7 @@ class AccountingTest {
   @Test
   void doesNotBlameSteadyThreadsForAQueueOfConnections() {
     target
-        .threads(second -> Map.of(RESERVE, 1))
+        .threads(_ -> Map.of(RESERVE, 1))
         .series(CONNECTIONS, "waiting for main", inSlowSeconds(190));
 
     assertThat(texts(target)).containsExactly("190 calls were waiting for main");
@@ -155,7 +155,7 @@ class AccountingTest {
     Function<Activity, Finding.Kind> whileThreadsAre =
         activity ->
             slowInSecondHalf()
-                .threads(second -> Map.of(thread("Quotes.fetch", activity, null), 5))
+                .threads(_ -> Map.of(thread("Quotes.fetch", activity, null), 5))
                 .calling("quotes", inSlowSeconds(200))
                 .findings(true)
                 .getFirst()
@@ -202,8 +202,7 @@ class AccountingTest {
         new TargetMetric("metrics", "", TargetMetric.Kind.SHARE, "")
             .withCause(Finding.Kind.THREAD_POOL);
 
-    assertThat(
-            texts(target.threads(second -> Map.of(RESERVE, 4)).series(usage, "usage", s -> 0.02)))
+    assertThat(texts(target.threads(_ -> Map.of(RESERVE, 4)).series(usage, "usage", _ -> 0.02)))
         .isEmpty();
   }
 
@@ -232,7 +231,7 @@ class AccountingTest {
         new TargetMetric("jvm", "", TargetMetric.Kind.PAUSED, "")
             .withCause(Finding.Kind.CPU_THROTTLING),
         "throttled",
-        s -> 0.06);
+        _ -> 0.06);
 
     assertThat(texts(target))
         .singleElement()

@@ -117,7 +117,7 @@ class BreakdownTest {
   @Test
   void blamesNoHandlerIfAFullHeapSlowsAllCode() {
     spread(RUNNING, "Web.buy A.get", "Web.buy B.get", "Web.buy C.get")
-        .series("jvm", TargetMetric.Kind.RETAINED_SHARE, "heap", second -> 0.97);
+        .series("jvm", TargetMetric.Kind.RETAINED_SHARE, "heap", _ -> 0.97);
 
     assertThat(target.findings(true)).extracting(Finding::kind).containsExactly(Finding.Kind.HEAP);
   }
@@ -125,7 +125,7 @@ class BreakdownTest {
   @Test
   void blamesHandlerThatWaitsEvenIfTheHeapIsFull() {
     spread(Activity.SOCKET, "Web.buy A.get", "Web.buy B.get", "Web.buy C.get")
-        .series("jvm", TargetMetric.Kind.RETAINED_SHARE, "heap", second -> 0.97);
+        .series("jvm", TargetMetric.Kind.RETAINED_SHARE, "heap", _ -> 0.97);
 
     assertThat(target.findings(true).getFirst().method()).contains("Web.buy");
   }

@@ -96,7 +96,7 @@ class BusyPoolTest {
 
   @Test
   void namesFullPoolForRequestsWithoutThread() {
-    var slow = new TargetModel(start -> 2.5);
+    var slow = new TargetModel(_ -> 2.5);
     slow.dumpsFromBeforeLoad(s -> withPool(Map.of(), s < 0 ? 0 : 2));
 
     assertThat(slow.findings(true))
@@ -115,11 +115,11 @@ class BusyPoolTest {
 
   @Test
   void ignoresPoolThatWasAsBusyInFastSecondsOrBeforeTheLoad() {
-    IntFunction<ThreadDump> busy = s -> withPool(Map.of(), 2);
+    IntFunction<ThreadDump> busy = _ -> withPool(Map.of(), 2);
 
     assertThat(target.dumps(busy).findings(true)).isEmpty();
-    assertThat(new TargetModel(start -> 2.5).dumpsFromBeforeLoad(busy).findings(true)).isEmpty();
-    assertThat(new TargetModel(start -> 2.5).dumps(busy).findings(true)).isEmpty();
+    assertThat(new TargetModel(_ -> 2.5).dumpsFromBeforeLoad(busy).findings(true)).isEmpty();
+    assertThat(new TargetModel(_ -> 2.5).dumps(busy).findings(true)).isEmpty();
   }
 
   @Test
@@ -140,8 +140,8 @@ class BusyPoolTest {
                     new ThreadDump(
                         Map.of(), false, false, Map.of(), s < 15 ? List.of() : listener));
 
-    assertThat(DumpExamples.methods(slow.failingIn("confirmed", start -> true)))
+    assertThat(DumpExamples.methods(slow.failingIn("confirmed", _ -> true)))
         .containsExactly("Billing.reserve");
-    assertThat(slow.failingIn("page", start -> true).findings(true)).isEmpty();
+    assertThat(slow.failingIn("page", _ -> true).findings(true)).isEmpty();
   }
 }

@@ -41,7 +41,7 @@ class ConditionsTest {
     target
         .threads(whenSlow(Map.of(HASH, 200)))
         .series(PAUSES, "paused for garbage collection", s -> s < 15 ? 0 : 0.8)
-        .series("jvm", RETAINED_SHARE, "heap", s -> 0.9);
+        .series("jvm", RETAINED_SHARE, "heap", _ -> 0.9);
 
     assertThat(texts(target))
         .containsExactly(
@@ -55,9 +55,9 @@ class ConditionsTest {
   @Test
   void namesEveryReplicaWhoseHeapIsFull() {
     target
-        .series("a", RETAINED_SHARE, "heap", s -> 0.95)
-        .series("b", RETAINED_SHARE, "heap", s -> 0.6)
-        .series("c", RETAINED_SHARE, "heap", s -> 0.92);
+        .series("a", RETAINED_SHARE, "heap", _ -> 0.95)
+        .series("b", RETAINED_SHARE, "heap", _ -> 0.6)
+        .series("c", RETAINED_SHARE, "heap", _ -> 0.92);
 
     assertThat(texts(target).getFirst())
         .isEqualTo("the heap was still 95% full after garbage collection, on a and c");
@@ -65,7 +65,7 @@ class ConditionsTest {
 
   @Test
   void standsAloneIfNothingElseStandsOut() {
-    assertThat(target.series(PAUSES, "paused", s -> 0.6).findings(true))
+    assertThat(target.series(PAUSES, "paused", _ -> 0.6).findings(true))
         .singleElement()
         .returns(GARBAGE_COLLECTION, Finding::kind)
         .returns(
@@ -74,7 +74,7 @@ class ConditionsTest {
 
   @Test
   void namesOtherProcessesBeforeTheRunningThreads() {
-    target.threads(whenSlow(Map.of(HASH, 200))).series(OTHERS, "others", s -> 0.9);
+    target.threads(whenSlow(Map.of(HASH, 200))).series(OTHERS, "others", _ -> 0.9);
 
     assertThat(target.findings(true))
         .extracting(Finding::kind)
@@ -84,7 +84,7 @@ class ConditionsTest {
   @ParameterizedTest
   @ValueSource(doubles = {0.07, 0.3})
   void blamesNoPausesThatExplainLessThanHalfOfTheTime(double share) {
-    assertThat(target.series(PAUSES, "paused", s -> share).findings(true)).isEmpty();
+    assertThat(target.series(PAUSES, "paused", _ -> share).findings(true)).isEmpty();
   }
 
   @Test
@@ -142,7 +142,7 @@ class ConditionsTest {
   void statesThrottlingAsMeasuredAndNamesTheReplica() {
     for (String source : List.of("pod-1", "pod-2")) {
       var metric = new TargetMetric(source, "", PAUSED, "").withCause(Finding.Kind.CPU_THROTTLING);
-      target.series(metric, "throttled", s -> source.equals("pod-2") ? 0.3 : 0);
+      target.series(metric, "throttled", _ -> source.equals("pod-2") ? 0.3 : 0);
     }
 
     assertThat(texts(target))
@@ -151,11 +151,11 @@ class ConditionsTest {
 
   @Test
   void reportsOtherProcessesAsDisturbanceOfSlowRunOnly() {
-    assertThat(target.series(OTHERS, "others", s -> 0.75).diagnosis(true).disturbances())
+    assertThat(target.series(OTHERS, "others", _ -> 0.75).diagnosis(true).disturbances())
         .containsExactly(new Fault.TargetMachineBusy("jvm", 0.75));
     assertThat(
-            new TargetModel(start -> 0.01)
-                .series(OTHERS, "others", s -> 0.9)
+            new TargetModel(_ -> 0.01)
+                .series(OTHERS, "others", _ -> 0.9)
                 .diagnosis(false)
                 .disturbances())
         .isEmpty();
@@ -172,16 +172,16 @@ class ConditionsTest {
 
   @Test
   void leavesOutTriflesAndRunsThatWereNotSlow() {
-    target.series(OTHERS, "others", s -> 0.3).series(PAUSES, "paused", s -> 0.02);
+    target.series(OTHERS, "others", _ -> 0.3).series(PAUSES, "paused", _ -> 0.02);
 
     assertThat(target.findings(true)).isEmpty();
-    assertThat(new TargetModel(start -> 0.01).series(OTHERS, "others", s -> 0.9).findings(false))
+    assertThat(new TargetModel(_ -> 0.01).series(OTHERS, "others", _ -> 0.9).findings(false))
         .isEmpty();
   }
 
   @Test
   void putsOtherProcessesLast() {
-    target.series(OTHERS, "others", s -> 0.9).series(PAUSES, "paused", s -> 0.6);
+    target.series(OTHERS, "others", _ -> 0.9).series(PAUSES, "paused", _ -> 0.6);
 
     assertThat(target.findings(true)).singleElement().returns(GARBAGE_COLLECTION, Finding::kind);
   }

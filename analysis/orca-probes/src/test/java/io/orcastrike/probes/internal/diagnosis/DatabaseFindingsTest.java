@@ -73,7 +73,7 @@ class DatabaseFindingsTest {
 
   @Test
   void ignoresStatementThatRunsAsMuchInFastSeconds() {
-    assertThat(spike().sessions(s -> Map.of(SCAN, 8)).findings(true)).isEmpty();
+    assertThat(spike().sessions(_ -> Map.of(SCAN, 8)).findings(true)).isEmpty();
   }
 
   @Test
@@ -245,9 +245,9 @@ class DatabaseFindingsTest {
             .withCause(Kind.CONNECTION_POOL)
             .withResource("main");
     TargetModel target =
-        new TargetModel(time -> 3)
-            .series(queue, "waiting for a connection", s -> 290)
-            .sessions(s -> Map.of(IDLE, 10))
+        new TargetModel(_ -> 3)
+            .series(queue, "waiting for a connection", _ -> 290)
+            .sessions(_ -> Map.of(IDLE, 10))
             .statements(
                 Map.of(
                     "select a", new Usage(1_200, 1_200, 600_000, 800),
@@ -335,8 +335,8 @@ class DatabaseFindingsTest {
 
   /** Returns a target with 100 requests in flight, whose second heaviest statement is a scan. */
   private static TargetModel scanning() {
-    return new TargetModel(time -> 1)
-        .sessions(s -> Map.of(IDLE, 10))
+    return new TargetModel(_ -> 1)
+        .sessions(_ -> Map.of(IDLE, 10))
         .statements(
             Map.of(
                 "select sound",
@@ -349,7 +349,7 @@ class DatabaseFindingsTest {
   void tiesNoStatementToALineIfOtherLinesCouldHaveSentIt() {
     TargetModel target =
         occupiedBy(45, 20, 15)
-            .threads(s -> Map.of(querying("Pets.find"), 55, querying("Vets.list"), 45));
+            .threads(_ -> Map.of(querying("Pets.find"), 55, querying("Vets.list"), 45));
 
     assertThat(target.findings(true)).extracting(Finding::kind).containsOnly(Kind.NETWORK_IO);
   }
@@ -386,8 +386,8 @@ class DatabaseFindingsTest {
    * Returns a target with 100 requests in flight, and so many sessions in each of three statements.
    */
   private static TargetModel occupiedBy(int a, int b, int c) {
-    return new TargetModel(time -> 1)
-        .sessions(s -> Map.of(IDLE, 100))
+    return new TargetModel(_ -> 1)
+        .sessions(_ -> Map.of(IDLE, 100))
         .statements(
             Map.of(
                 "select a",

@@ -20,7 +20,7 @@ class FindingsTest {
   private static final String POOL = "waiting for a connection from HikariPool-1 (size 2)";
 
   private static TargetModel slowThroughout() {
-    return new TargetModel(start -> 2.5);
+    return new TargetModel(_ -> 2.5);
   }
 
   private static TargetModel overloaded() {
@@ -33,7 +33,7 @@ class FindingsTest {
 
   @Test
   void statesLatencyAndThreads() {
-    TargetModel target = slowThroughout().series("a", WAITING, POOL, s -> 238);
+    TargetModel target = slowThroughout().series("a", WAITING, POOL, _ -> 238);
 
     assertThat(target.findings(true))
         .extracting(Finding::text)
@@ -51,7 +51,7 @@ class FindingsTest {
 
   @Test
   void namesNothingInHealthyRun() {
-    TargetModel target = new TargetModel(start -> 0.02).waiting("a", "database", 0.9, 200);
+    TargetModel target = new TargetModel(_ -> 0.02).waiting("a", "database", 0.9, 200);
 
     assertThat(target.findings(false)).isEmpty();
     assertThat(target.findings(true)).isEmpty();
@@ -64,7 +64,7 @@ class FindingsTest {
 
   @Test
   void leavesModerateLatencyToTheThresholds() {
-    TargetModel target = new TargetModel(start -> 0.2).waiting("a", "database", 0.9, 200);
+    TargetModel target = new TargetModel(_ -> 0.2).waiting("a", "database", 0.9, 200);
 
     assertThat(target.findings(false)).isEmpty();
     assertThat(named(target)).containsExactly("database");
@@ -87,7 +87,7 @@ class FindingsTest {
   @Test
   void ignoresBackgroundActivity() {
     for (TargetModel target : List.of(slowInSecondHalf(), slowThroughout(), overloaded())) {
-      target.series("a", WAITING, "listener", s -> 20).series("a", RUNNING, "job", s -> 1);
+      target.series("a", WAITING, "listener", _ -> 20).series("a", RUNNING, "job", _ -> 1);
 
       assertThat(named(target)).isEmpty();
     }
@@ -118,8 +118,7 @@ class FindingsTest {
 
   @Test
   void ignoresMoreThreadsThanRequests() {
-    assertThat(named(new TargetModel(start -> 0.1).series("a", WAITING, "idle", s -> 50)))
-        .isEmpty();
+    assertThat(named(new TargetModel(_ -> 0.1).series("a", WAITING, "idle", _ -> 50))).isEmpty();
   }
 
   @Test
@@ -131,8 +130,8 @@ class FindingsTest {
   void doesNotBlameCodeForFullThreadPool() {
     TargetModel target =
         overloaded()
-            .series("metrics", SHARE, "threads", s -> 1)
-            .series("jvm", RUNNING, "parse", s -> 0.5)
+            .series("metrics", SHARE, "threads", _ -> 1)
+            .series("jvm", RUNNING, "parse", _ -> 0.5)
             .waiting("jvm", "call", 0.9, 50);
 
     assertThat(named(target)).containsExactly("call");
@@ -176,7 +175,7 @@ class FindingsTest {
   @Test
   void namesPauseBeforeTheQueueThatItFilled() {
     TargetModel target =
-        slowThroughout().waiting("a", "pool", 0.8, 999).series("a", PAUSED, "paused", s -> 0.6);
+        slowThroughout().waiting("a", "pool", 0.8, 999).series("a", PAUSED, "paused", _ -> 0.6);
 
     assertThat(named(target)).containsExactly("paused", "pool");
     assertThat(target.findings(true).getFirst().text())
@@ -216,7 +215,7 @@ class FindingsTest {
 
   @Test
   void namesFullCapacityOnlyIfItFilledUp() {
-    TargetModel target = slowInSecondHalf().series("a", SHARE, "disk", s -> 0.99);
+    TargetModel target = slowInSecondHalf().series("a", SHARE, "disk", _ -> 0.99);
     assertThat(named(target)).isEmpty();
 
     target.series("a", SHARE, "CPU", s -> s < 15 ? 0.3 : 0.95);
@@ -240,7 +239,7 @@ class FindingsTest {
 
   @Test
   void ignoresCapacityThatWasAlwaysFull() {
-    assertThat(named(slowThroughout().series("a", SHARE, "CPU", s -> 0.95))).isEmpty();
+    assertThat(named(slowThroughout().series("a", SHARE, "CPU", _ -> 0.95))).isEmpty();
   }
 
   @Test
@@ -277,7 +276,7 @@ class FindingsTest {
     TargetModel target =
         slowThroughout()
             .inJourneys()
-            .series("a", WAITING, "idle", s -> 900)
+            .series("a", WAITING, "idle", _ -> 900)
             .waiting("a", "pool", 0.9, 999);
 
     assertThat(named(target)).containsExactly("pool");

@@ -21,9 +21,9 @@ class LeaksTest {
 
   private int seconds = 1_200;
   private int every = 1;
-  private IntUnaryOperator rate = second -> 100;
-  private IntUnaryOperator started = second -> 10;
-  private IntUnaryOperator users = second -> 50;
+  private IntUnaryOperator rate = _ -> 100;
+  private IntUnaryOperator started = _ -> 10;
+  private IntUnaryOperator users = _ -> 50;
 
   private List<String> warnings(Kind kind, IntToDoubleFunction value) {
     return warnings(series("shop", kind, value));
@@ -71,11 +71,11 @@ class LeaksTest {
     every = 20;
     for (int seed = 0; seed < 200; seed++) {
       Random random = new Random(seed);
-      IntToDoubleFunction noise = s -> (100 + 2 * random.nextGaussian()) * MB;
+      IntToDoubleFunction noise = _ -> (100 + 2 * random.nextGaussian()) * MB;
       int full = random.nextInt(100, 900);
       List<IntToDoubleFunction> healthy =
           List.of(
-              s -> 0,
+              _ -> 0,
               s -> 200 * MB * Math.min(s, full) / full,
               s -> 200 * MB * (1 - Math.exp(-3.0 * s / full)),
               s -> s > full ? 50 * MB : 0,
@@ -121,7 +121,7 @@ class LeaksTest {
 
   @Test
   void prefersLiveHeapToHeapInUse() {
-    TargetSeries live = series("shop", Kind.RETAINED_BYTES, s -> 50 * MB);
+    TargetSeries live = series("shop", Kind.RETAINED_BYTES, _ -> 50 * MB);
 
     assertThat(warnings(live, heap("shop", s -> s * MB), heap("its page", s -> s * MB))).isEmpty();
   }

@@ -117,7 +117,7 @@ class PlacesTest {
 
   @Test
   void hasNoneInRunThatWasNotSlow() {
-    var fast = new TargetModel(start -> 0.01).threads(second -> Map.of(LIST, 1));
+    var fast = new TargetModel(_ -> 0.01).threads(_ -> Map.of(LIST, 1));
 
     assertThat(fast.diagnosis(false).profiles().getFirst().places()).isEmpty();
   }

@@ -167,13 +167,13 @@ class RecordedRunsTest {
   @Test
   void namesPinningCodeOfTheBlockedJvmWithoutDumps() {
     Diagnosis diagnosis =
-        new TargetModel(start -> 2.5)
+        new TargetModel(_ -> 2.5)
             .pinned("other", Map.of(REFUNDING.site(), 100))
             .pinned("jvm", Map.of(REFUNDING.site(), 3, QUOTING.site(), 57))
             .series(
                 new TargetMetric("jvm", "", PAUSED, "").withCause(CARRIER_THREAD),
                 "blocked by pinned virtual threads",
-                s -> 1)
+                _ -> 1)
             .diagnosis(true);
 
     assertThat(diagnosis.profiles()).isEmpty();
@@ -195,7 +195,7 @@ class RecordedRunsTest {
     for (String source : List.of("metrics", "jvm")) {
       var share = new TargetMetric(source, "", SHARE, "");
       target
-          .series(share.withCause(CPU), "CPU of the process", s -> 0.08)
+          .series(share.withCause(CPU), "CPU of the process", _ -> 0.08)
           .series(share.withCause(CPU), "CPU of the machine", s -> s < 15 ? 0.94 : 1)
           .series(share.withCause(CPU_CONTENTION), "CPU of others", s -> s < 15 ? 0.83 : 0.91);
     }

@@ -52,7 +52,7 @@ class RequestLinesTest {
 
   @Test
   void namesFullThreadPoolAndWhereItsThreadsAre() {
-    target.threads(second -> Map.of(RESERVE, 4));
+    target.threads(_ -> Map.of(RESERVE, 4));
 
     assertThat(texts(target))
         .singleElement()
@@ -102,7 +102,7 @@ class RequestLinesTest {
   void saysThatMostRequestsHadNoThread() {
     target
         .threads(s -> s < 15 ? Map.of() : Map.of(RESERVE, 1 + s % 5))
-        .series("jvm", SHARE, "CPU of the process", s -> 0.12);
+        .series("jvm", SHARE, "CPU of the process", _ -> 0.12);
 
     assertThat(texts(target)).isEmpty();
     assertThat(warnings())
@@ -147,7 +147,7 @@ class RequestLinesTest {
     target
         .series("pid 7", SHARE, "CPU of the process", s -> s < 3 ? 0.1 : Double.NaN)
         .series("shop:8080", SHARE, "CPU of the process", s -> s < 1 ? 0.1 : Double.NaN)
-        .sessions(s -> Map.of());
+        .sessions(_ -> Map.of());
 
     assertThat(warnings())
         .containsExactly("no data came from pid 7 or shop:8080 while p95 was above 2 s");
@@ -167,7 +167,7 @@ class RequestLinesTest {
     target.threads(threads);
 
     assertThat(texts(target)).containsExactly(text);
-    assertThat(new TargetModel(start -> 0.01).threads(threads).findings(false))
+    assertThat(new TargetModel(_ -> 0.01).threads(threads).findings(false))
         .extracting(Finding::text)
         .containsExactly(text);
   }
@@ -177,7 +177,7 @@ class RequestLinesTest {
   void namesHandlerOfFailedStepAndNotPageThatIsSlowByDesign() {
     DoublePredicate isList = start -> Math.round(start * 100) % 2 == 0;
     var mixed = new TargetModel(start -> isList.test(start) ? 0.2 : 2);
-    mixed.threads(second -> Map.of(RESERVE, 100, LIST, 10));
+    mixed.threads(_ -> Map.of(RESERVE, 100, LIST, 10));
 
     assertThat(methods(mixed.failingIn("list", isList))).containsExactly("Orders.list");
     assertThat(mixed.findings(true).getFirst().text()).contains("\nwhile p95 in list was above");
@@ -191,14 +191,14 @@ class RequestLinesTest {
     DoublePredicate isAsync = start -> Math.round(start * 100) % 2 == 0;
     var mixed = new TargetModel(start -> isAsync.test(start) ? 2 : 1).failingIn("async", isAsync);
 
-    assertThat(methods(mixed.threads(second -> Map.of(RESERVE, 50)))).isEmpty();
+    assertThat(methods(mixed.threads(_ -> Map.of(RESERVE, 50)))).isEmpty();
   }
 
   @Test
   void findsNothingInSlowPageThatPassedItsOwnThreshold() {
     DoublePredicate isExport = start -> Math.round(start * 100) % 5 == 0;
     var mixed = new TargetModel(start -> isExport.test(start) ? 1.2 : 0.02);
-    mixed.threads(second -> Map.of(RESERVE, 24));
+    mixed.threads(_ -> Map.of(RESERVE, 24));
 
     assertThat(mixed.findings(false)).isNotEmpty();
     assertThat(mixed.failingIn("export", isExport).findings(false)).isEmpty();
@@ -209,7 +209,7 @@ class RequestLinesTest {
     DoublePredicate isRare = start -> Math.round(start * 100) % 50 == 0;
     var rare = new TargetModel(start -> isRare.test(start) ? 1.5 : 0.01).failingIn("rare", isRare);
 
-    assertThat(methods(rare.threads(second -> Map.of(RESERVE, 3, LIST, 1))))
+    assertThat(methods(rare.threads(_ -> Map.of(RESERVE, 3, LIST, 1))))
         .startsWith("Billing.reserve");
   }
 
@@ -227,7 +227,7 @@ class RequestLinesTest {
   @Test
   void doesNotBlameLongPollsOfOtherClientsInRunThatWasNeverFast() {
     var slow =
-        new TargetModel(start -> 2.5)
+        new TargetModel(_ -> 2.5)
             .dumpsFromBeforeLoad(
                 s -> TargetModel.dump(s < 0 ? Map.of(LIST, 300) : Map.of(LIST, 300, RESERVE, 250)));
 

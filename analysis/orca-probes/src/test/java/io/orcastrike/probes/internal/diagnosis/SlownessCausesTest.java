@@ -80,7 +80,7 @@ class SlownessCausesTest {
     String remedy = target.findings(true).getFirst().remedy().orElseThrow();
     assertThat(remedy).contains("explain", "index");
     assertThat(remedy.contains("--database")).isEqualTo(offersProbe);
-    assertThat(target.sessions(s -> Map.of()).findings(true).getFirst().remedy().orElseThrow())
+    assertThat(target.sessions(_ -> Map.of()).findings(true).getFirst().remedy().orElseThrow())
         .doesNotContain("--database");
   }
 
@@ -95,7 +95,7 @@ class SlownessCausesTest {
   void putsAFullHeapBeforeSmallPlaces() {
     target
         .threads(whenSlow(SPREAD))
-        .series("jvm", TargetMetric.Kind.RETAINED_SHARE, "heap", s -> 0.97);
+        .series("jvm", TargetMetric.Kind.RETAINED_SHARE, "heap", _ -> 0.97);
 
     assertThat(target.findings(true).getFirst().kind()).isEqualTo(Finding.Kind.HEAP);
   }

@@ -54,7 +54,7 @@ final class TargetModel {
   private final Map<Selector, DoublePredicate> names = new LinkedHashMap<>();
   private List<Selector> failedParts = List.of(Selector.ALL);
   private Selector failedPart = Selector.ALL;
-  private DoublePredicate isInPart = start -> false;
+  private DoublePredicate isInPart = _ -> false;
 
   private record Request(double start, double end) {}
 
@@ -191,7 +191,7 @@ final class TargetModel {
         .filter(s -> dump.apply(s) != null)
         .forEach(s -> history.add(s, dump.apply(s)));
     dumps.add(history);
-    return series(source, Kind.NUMBER, "platform threads", s -> 1);
+    return series(source, Kind.NUMBER, "platform threads", _ -> 1);
   }
 
   /** Adds a pause by the dumps of the last JVM. */
@@ -213,7 +213,7 @@ final class TargetModel {
     DatabaseHistory history = new DatabaseHistory("db", text -> text);
     IntStream.range(0, SECONDS).forEach(s -> history.add(s, sessions.apply(s)));
     databases.add(history);
-    return series("db", Kind.NUMBER, "sessions", s -> 1);
+    return series("db", Kind.NUMBER, "sessions", _ -> 1);
   }
 
   /** Adds what the statements of the last database used in each second. */

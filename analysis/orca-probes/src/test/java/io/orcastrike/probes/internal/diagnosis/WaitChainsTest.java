@@ -193,7 +193,7 @@ class WaitChainsTest {
             3);
     IntFunction<Finding> withDumpEvery =
         seconds ->
-            new TargetModel(start -> 2.5)
+            new TargetModel(_ -> 2.5)
                 .dumps(s -> s % seconds == 0 ? TargetModel.dump(waiting) : null)
                 .findings(true)
                 .getFirst();
@@ -268,7 +268,7 @@ class WaitChainsTest {
   }
 
   private static Finding first(Map<SampledThread, Integer> threads) {
-    return new TargetModel(start -> 2.5).threads(second -> threads).findings(true).getFirst();
+    return new TargetModel(_ -> 2.5).threads(_ -> threads).findings(true).getFirst();
   }
 
   @Test
@@ -307,7 +307,7 @@ class WaitChainsTest {
   void suggestsLeakIfHoldersDoNotAccountForThePool() {
     target
         .threads(whenSlow(Map.of(thread("Orders.list", POOL, RESERVE), 200, RESERVE, 1)))
-        .series(IN_USE, "in use", second -> 10);
+        .series(IN_USE, "in use", _ -> 10);
 
     assertThat(target.findings(true).getFirst().kind()).isEqualTo(Finding.Kind.CONNECTION_LEAK);
     assertThat(target.findings(true).getFirst().method()).isEmpty();
@@ -326,9 +326,9 @@ class WaitChainsTest {
     SampledThread calling = thread("Partner.call", Activity.HTTP, null);
     var users = Map.of("main", new Users(Map.of(JOB, shown), Map.of(calling, past)));
     var requests = Map.of(thread("Orders.list", POOL, JOB), 200, calling, past);
-    return new TargetModel(start -> 2.5)
-        .dumps(s -> new ThreadDump(requests, false, false, users, List.of()))
-        .series(IN_USE, "in use", s -> inUse)
+    return new TargetModel(_ -> 2.5)
+        .dumps(_ -> new ThreadDump(requests, false, false, users, List.of()))
+        .series(IN_USE, "in use", _ -> inUse)
         .findings(true)
         .getFirst();
   }
@@ -370,8 +370,8 @@ class WaitChainsTest {
   void ignoresTheFullHeapOfAnotherService() {
     target
         .threads(whenSlow(Map.of(thread("Orders.list", POOL, JOB), 200)))
-        .series("jvm", TargetMetric.Kind.RETAINED_SHARE, "heap", s -> 0.3)
-        .series("other", TargetMetric.Kind.RETAINED_SHARE, "heap", s -> 0.95);
+        .series("jvm", TargetMetric.Kind.RETAINED_SHARE, "heap", _ -> 0.3)
+        .series("other", TargetMetric.Kind.RETAINED_SHARE, "heap", _ -> 0.95);
 
     assertThat(target.findings(true).getFirst().remedy().orElseThrow())
         .contains("background tasks");
@@ -397,7 +397,7 @@ class WaitChainsTest {
   private static Optional<String> remedy(SampledThread holder, TargetMetric capacity, double used) {
     return slowInSecondHalf()
         .threads(whenSlow(Map.of(thread("Login.check", Activity.PERMIT, holder), 200, holder, 2)))
-        .series(capacity, "capacity", s -> used)
+        .series(capacity, "capacity", _ -> used)
         .findings(true)
         .getFirst()
         .remedy();

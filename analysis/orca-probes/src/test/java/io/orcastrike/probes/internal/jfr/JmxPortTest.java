@@ -109,8 +109,8 @@ class JmxPortTest {
     Process shop = shop("exec " + OPEN + JMX + "rmi.port=9010 -jar shop.jar", port);
 
     try (Forwarder forwarder = new Forwarder(port)) {
-      var connection = JmxTarget.parse("127.0.0.1:" + forwarder.port()).connect(remedy -> {});
-      try (var connector = connection.connector()) {
+      var connection = JmxTarget.parse("127.0.0.1:" + forwarder.port()).connect(_ -> {});
+      try (var _ = connection.connector()) {
         forwarder.disconnect();
 
         ObjectName runtime = new ObjectName("java.lang:type=Runtime");
@@ -148,7 +148,7 @@ class JmxPortTest {
   void keepsItsConnectionThroughGarbageCollections() throws Exception {
     int port = FreePort.find();
     shop("exec " + OPEN + " -Dsun.rmi.dgc.ackTimeout=1 -jar shop.jar", port);
-    JmxTarget.Connection connection = JmxTarget.parse("127.0.0.1:" + port).connect(remedy -> {});
+    JmxTarget.Connection connection = JmxTarget.parse("127.0.0.1:" + port).connect(_ -> {});
 
     try (JMXConnector connector = (JMXConnector) connection.connector()) {
       String id = connector.getConnectionId();
@@ -246,7 +246,7 @@ class JmxPortTest {
   }
 
   private static Object pid(JmxTarget target) throws Exception {
-    JmxTarget.Connection connection = target.connect(remedy -> {});
+    JmxTarget.Connection connection = target.connect(_ -> {});
     try {
       return connection.server().getAttribute(new ObjectName("java.lang:type=Runtime"), "Pid");
     } finally {

@@ -34,7 +34,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
-@SuppressWarnings("try") // sessions are only closed
 @DisabledOnOs(OS.WINDOWS)
 class JvmProbeTest {
   private static final Path BIN = Path.of(System.getProperty("java.home"), "bin");
@@ -117,7 +116,7 @@ class JvmProbeTest {
     }
     shop(jmx(port), SHOP).inputReader(UTF_8).readLine(); // any port that it listens on will do
 
-    try (AutoCloseable ignored = JvmProbe.of("http://localhost:" + port).start(totals)) {
+    try (AutoCloseable _ = JvmProbe.of("http://localhost:" + port).start(totals)) {
       await(() -> isDescribed("live heap"));
     }
 
@@ -147,7 +146,7 @@ class JvmProbeTest {
             "CPU of the process",
             "CPU of the machine");
 
-    try (AutoCloseable ignored =
+    try (AutoCloseable _ =
         probe
             .credentials(Map.of("ORCA_JVM_USER", "orca", "ORCA_JVM_PASSWORD", "w"), 1)
             .start(totals)) {
@@ -178,7 +177,7 @@ class JvmProbeTest {
     shop.inputReader(UTF_8).readLine();
     List<Path> before = chunkFolders();
 
-    try (AutoCloseable ignored = JvmProbe.of(shop.pid()).withoutSampling().start(totals)) {
+    try (AutoCloseable _ = JvmProbe.of(shop.pid()).withoutSampling().start(totals)) {
       await(() -> totals.sums.containsKey("jfr_machine_cpu"));
       List<Path> own = chunkFolders().stream().filter(path -> !before.contains(path)).toList();
       assertThat(Files.getPosixFilePermissions(own.getFirst()))
@@ -198,7 +197,7 @@ class JvmProbeTest {
     jvm.inputReader(UTF_8).readLine();
     double millis;
 
-    try (AutoCloseable ignored = JvmProbe.of(jvm.pid()).start(totals)) {
+    try (AutoCloseable _ = JvmProbe.of(jvm.pid()).start(totals)) {
       millis = allocate(jvm);
     }
 
@@ -215,7 +214,7 @@ class JvmProbeTest {
     Process jvm = shop(List.of("-XX:FlightRecorderOptions:stackdepth=64"), ALLOCATOR);
     jvm.inputReader(UTF_8).readLine();
 
-    try (AutoCloseable ignored = JvmProbe.of(jvm.pid()).start(totals)) {
+    try (AutoCloseable _ = JvmProbe.of(jvm.pid()).start(totals)) {
       for (int round = 0; round < 5; round++) {
         allocate(jvm);
       }
@@ -233,7 +232,7 @@ class JvmProbeTest {
     Process jvm = shop(List.of(), "src/test/resources/Pinner.java");
     jvm.inputReader(UTF_8).readLine();
 
-    try (AutoCloseable ignored = JvmProbe.of(jvm.pid()).start(totals)) {
+    try (AutoCloseable _ = JvmProbe.of(jvm.pid()).start(totals)) {
       jvm.getOutputStream().write(1);
       jvm.getOutputStream().flush();
       await(() -> !totals.pinned.isEmpty());
@@ -278,7 +277,7 @@ class JvmProbeTest {
     jvm.inputReader(UTF_8).readLine();
     List<Path> before = chunkFolders();
 
-    try (AutoCloseable ignored = JvmProbe.of(jvm.pid()).start(totals)) {
+    try (AutoCloseable _ = JvmProbe.of(jvm.pid()).start(totals)) {
       await(() -> totals.sums.containsKey("jfr_machine_cpu"));
       jcmd(jvm, "JFR.stop name=1");
       await(() -> before.containsAll(chunkFolders()));
@@ -339,7 +338,7 @@ class JvmProbeTest {
 
     private static void watch(JvmProbe probe) throws Exception {
       Totals totals = new Totals();
-      try (AutoCloseable ignored = probe.start(totals)) {
+      try (AutoCloseable _ = probe.start(totals)) {
         await(() -> totals.sums.containsKey("jfr_machine_cpu"));
         System.out.println(
             totals.sums.isEmpty() ? "nothing" : "recorded, warnings: " + totals.warnings);

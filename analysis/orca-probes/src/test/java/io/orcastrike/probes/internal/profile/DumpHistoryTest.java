@@ -52,7 +52,7 @@ class DumpHistoryTest {
     history.add(1, dump("hunter2", 1));
     history.addPinned(new Site("hunter2", "hunter2"), Duration.ofSeconds(1));
 
-    assertThat(history.of(second -> true).toString()).contains("***").doesNotContain("hunter2");
+    assertThat(history.of(_ -> true).toString()).contains("***").doesNotContain("hunter2");
     assertThat(history.pinned()).containsOnlyKeys(new Site("***", "***"));
   }
 
@@ -62,7 +62,7 @@ class DumpHistoryTest {
     history.addPause(Duration.ofMillis(40));
     history.addPause(Duration.ofMillis(10));
 
-    Profile profile = history.profile(second -> false, second -> true, 10, List.of());
+    Profile profile = history.profile(_ -> false, _ -> true, 10, List.of());
 
     assertThat(profile.pausedShare()).isEqualTo(0.005);
     assertThat(profile.longestPause()).hasMillis(40);

@@ -66,7 +66,7 @@ class NamedTlsTest {
     MetricsEndpoint replica = MetricsEndpoint.of(url).using(tls).at(loopback.getAddress());
     try (HttpClient client = replica.newClient()) {
       assertThat(replica.source()).startsWith("127.0.0.1:");
-      replica.scrape(client, metric -> false);
+      replica.scrape(client, _ -> false);
     } finally {
       server.stop(0);
     }

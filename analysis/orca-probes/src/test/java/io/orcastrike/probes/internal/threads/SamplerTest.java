@@ -162,7 +162,7 @@ class SamplerTest {
   void recordsDumpForItsInstantUnlessThresholdNeedsEverySecond() throws Exception {
     totals.required = Set.of("threads_sleep");
 
-    await(dump -> true);
+    await(_ -> true);
 
     assertThat(totals.lastPeriods.get("threads_running")).isZero();
     assertThat(totals.lastPeriods.get("threads_sleep")).isPositive();
@@ -172,7 +172,7 @@ class SamplerTest {
     Filter.Chain chain =
         new Filter.Chain(
             List.of(),
-            exchange -> {
+            _ -> {
               try {
                 action.run();
               } catch (Exception e) {

@@ -208,7 +208,7 @@ public final class CapacityAnswer {
     List<String> doubts = new ArrayList<>();
     // A busy machine can make a trial fail, but not pass.
     for (TrialRun run : runs.lowestFailure().stream().toList()) {
-      doubts.addAll(doubts(run, any -> true));
+      doubts.addAll(doubts(run, _ -> true));
       new Trust(run.report()).lateness().ifPresent(it -> doubts.add(at(run.trial(), it)));
     }
     if (!doubts.isEmpty()) {

@@ -36,7 +36,7 @@ public record ConclusionAnswer(Conclusion run) {
       return Optional.of(BaselineVerdict.NOT_COMPLETED);
     }
     return run.baseline()
-        .filter(any -> run.runOutcome() == Verdict.PASSED || isComparisonDecisive())
+        .filter(_ -> run.runOutcome() == Verdict.PASSED || isComparisonDecisive())
         .flatMap(ConclusionAnswer::objection);
   }
 

@@ -44,7 +44,7 @@ final class CounterFigures {
     if (all.size() > MAX_ROWS) {
       note += "; " + Formats.plural(all.size() - MAX_ROWS, "more counter") + " in the report";
     }
-    return Optional.of(new Figures<>("counters", table, any -> Optional.empty(), note, true));
+    return Optional.of(new Figures<>("counters", table, _ -> Optional.empty(), note, true));
   }
 
   /**

@@ -67,7 +67,7 @@ public final class ProbeFigures {
     String note =
         "calls %s; ms and rows per call; blocks read per row"
             .formatted(iterations > 0 ? "per iteration" : "in total, without the warm-up");
-    return new Figures<>("statements", table, any -> Optional.empty(), note, false);
+    return new Figures<>("statements", table, _ -> Optional.empty(), note, false);
   }
 
   private static Figures<CodePlace> places(RunReport report) {
@@ -77,6 +77,6 @@ public final class ProbeFigures {
             .sorted(Comparator.comparingDouble(each -> -each.slowThreads()))
             .limit(MAX_PLACES)
             .toList();
-    return new Figures<>("places", PlaceTable.brief(fullest), any -> Optional.empty(), "", false);
+    return new Figures<>("places", PlaceTable.brief(fullest), _ -> Optional.empty(), "", false);
   }
 }

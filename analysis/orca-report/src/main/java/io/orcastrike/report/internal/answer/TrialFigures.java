@@ -143,7 +143,7 @@ public final class TrialFigures {
         new TreeMap<>(Comparator.comparingDouble(Trial::load).thenComparing(Trial::outcome));
     capacity
         .trials()
-        .forEach(trial -> alike.computeIfAbsent(trial, any -> new ArrayList<>()).add(trial));
+        .forEach(trial -> alike.computeIfAbsent(trial, _ -> new ArrayList<>()).add(trial));
     return alike.values().stream().map(this::row).toList();
   }
 

@@ -109,8 +109,8 @@ public record TrialLength(Duration hold, List<Threshold> thresholds, Journey jou
   private static double quantile(Statistic statistic) {
     return switch (statistic) {
       case Statistic.Percentile percentile -> percentile.percent() / 100;
-      case Statistic.Mean mean -> 0.5;
-      case Statistic.Max max -> 1;
+      case Statistic.Mean _ -> 0.5;
+      case Statistic.Max _ -> 1;
     };
   }
 }

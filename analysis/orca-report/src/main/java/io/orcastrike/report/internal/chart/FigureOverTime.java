@@ -108,8 +108,8 @@ public record FigureOverTime(
             switch (figure) {
               case Statistic.Percentile(double percent) ->
                   Formats.toMillis(point.timesMicros().percentile(percent));
-              case Statistic.Mean mean -> point.timesMicros().mean().orElse(Double.NaN) / 1e3;
-              case Statistic.Max max -> Formats.toMillis(point.timesMicros().max());
+              case Statistic.Mean _ -> point.timesMicros().mean().orElse(Double.NaN) / 1e3;
+              case Statistic.Max _ -> Formats.toMillis(point.timesMicros().max());
             });
   }
 

@@ -148,7 +148,7 @@ public record Lanes(int step, int cells, List<Lane> all, int open, int omitted) 
         lanes.stream().sorted(Comparator.comparingDouble(lane -> -lane.sum)).toList();
     addNew(first, largestFirst, lane -> lane.metric().kind().isDelay());
     addNew(first, largestFirst, lane -> lane.metric().kind() == Kind.SHARE);
-    addNew(first, lanes, lane -> first.size() < OPEN_EACH);
+    addNew(first, lanes, _ -> first.size() < OPEN_EACH);
     int open = first.size();
     first.addAll(lanes);
     List<Lane> kept = first.stream().limit(MAX_LANES).toList();

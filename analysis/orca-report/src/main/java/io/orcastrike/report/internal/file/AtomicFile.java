@@ -88,7 +88,7 @@ public final class AtomicFile {
   private static void move(Path part, Path file) throws IOException {
     try {
       Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-    } catch (AtomicMoveNotSupportedException e) {
+    } catch (AtomicMoveNotSupportedException _) {
       Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
     }
   }

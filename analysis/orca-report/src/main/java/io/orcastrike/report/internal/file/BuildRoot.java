@@ -58,7 +58,7 @@ public final class BuildRoot {
           .matcher(new String(Files.readAllBytes(pom), UTF_8))
           .results()
           .anyMatch(name -> pom.resolveSibling(name.group(1)).normalize().equals(module));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -66,7 +66,7 @@ public final class BuildRoot {
   private static boolean hasOwnerOf(Path module, Path file) {
     try {
       return Files.getOwner(file).equals(Files.getOwner(module));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false; // usually, there is no such file
     }
   }

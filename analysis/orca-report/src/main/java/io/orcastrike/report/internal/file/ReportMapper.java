@@ -331,7 +331,7 @@ public final class ReportMapper {
     try {
       // Unpacked, a long timeline or the steps of many baselines would take far more memory.
       return Distribution.decode(histogram.binaryValue()).packed();
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException _) {
       throw context.weirdStringException(
           histogram.asText(), Distribution.class, "missing histogram");
     }

@@ -74,7 +74,7 @@ public record StatsIndex(
 
   private static Map<String, ScenarioFigures> byName(List<Stats> parts) {
     return parts.stream()
-        .collect(Collectors.toMap(Stats::name, ScenarioFigures::of, (first, same) -> first));
+        .collect(Collectors.toMap(Stats::name, ScenarioFigures::of, (first, _) -> first));
   }
 
   private static Map<String, Figures> stepsOf(Stats within) {

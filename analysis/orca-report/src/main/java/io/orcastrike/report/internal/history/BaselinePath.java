@@ -58,7 +58,7 @@ public record BaselinePath(Path named, Path path) {
   public List<Path> list(String ending) throws IOException {
     try (Stream<Path> files = Files.list(checked())) {
       return files.filter(file -> file.toString().endsWith(ending)).sorted().toList();
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return List.of();
     }
   }

@@ -117,7 +117,7 @@ public final class HistoryFolder {
       if (!name.endsWith(suffix) && !BaselinePath.isIrregular(file)) {
         Files.move(file, file.resolveSibling(name.replace(ending(file), suffix)), REPLACE_EXISTING);
       }
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       // Another job has renamed it.
     }
   }
@@ -137,7 +137,7 @@ public final class HistoryFolder {
         Optional.ofNullable(isComparable ? JSON.treeToValue(record, RunRecord.class) : null)
             .filter(RunRecord::fitsCharts)
             .ifPresentOrElse(runs::add, () -> unreadable.accept(file));
-      } catch (IOException e) {
+      } catch (IOException _) {
         unreadable.accept(file);
       }
     }

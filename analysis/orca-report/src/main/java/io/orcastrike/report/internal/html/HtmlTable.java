@@ -16,7 +16,7 @@ final class HtmlTable {
   private HtmlTable() {}
 
   static <R> void write(HtmlWriter html, String id, String caption, Table<R> table) {
-    write(html, id, caption, table, row -> NO_ATTRIBUTES);
+    write(html, id, caption, table, _ -> NO_ATTRIBUTES);
   }
 
   /**
@@ -102,7 +102,7 @@ final class HtmlTable {
         }
         html.end();
       }
-      case Cell.Repeatable(String id, String command) -> {
+      case Cell.Repeatable(String _, String command) -> {
         html.begin("td", "align", side);
         html.begin("details", "class", "repeat").element("summary", "command");
         html.element("pre", command, "dir", "ltr").end().end();

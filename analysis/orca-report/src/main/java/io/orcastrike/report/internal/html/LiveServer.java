@@ -74,7 +74,7 @@ public final class LiveServer implements AutoCloseable {
         case "POST /abort" -> ifAllowed(exchange, this::abort);
         default -> answer(exchange, 404, "not found");
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt(); // shutting down
     }
   }

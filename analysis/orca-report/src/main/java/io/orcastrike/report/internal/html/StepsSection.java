@@ -62,7 +62,7 @@ final class StepsSection {
         "Phases of the requests, such as connect and first byte",
         StepTable.phases(rows, blamed, MAX_ROWS),
         attributes);
-    Function<StepRow, String[]> unzoomed = row -> new String[0];
+    Function<StepRow, String[]> unzoomed = _ -> new String[0];
     fold(
         html,
         "failures",

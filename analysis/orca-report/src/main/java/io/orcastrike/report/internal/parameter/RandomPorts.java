@@ -38,7 +38,7 @@ final class RandomPorts {
   static Map<String, String> removeFrom(RunInfo run) {
     Map<String, String> parameters = new HashMap<>(run.parameters());
     parameters.entrySet().removeIf(each -> isRandom(each.getKey(), each.getValue(), run));
-    parameters.replaceAll((name, value) -> ADDRESS.matcher(value).replaceAll(RandomPorts::shown));
+    parameters.replaceAll((_, value) -> ADDRESS.matcher(value).replaceAll(RandomPorts::shown));
     return parameters;
   }
 

@@ -42,7 +42,7 @@ public final class ErrorTable {
                     + Formats.clock(group.lastAt().toSeconds()))
         .text("where", group -> where(group.key()))
         .column(
-            hasExamples ? "iteration to repeat" : "", Kind.TEXT, group -> example(group, id -> ""));
+            hasExamples ? "iteration to repeat" : "", Kind.TEXT, group -> example(group, _ -> ""));
   }
 
   /** Returns how often and where, with the first message. */

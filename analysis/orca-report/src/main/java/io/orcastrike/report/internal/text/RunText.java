@@ -58,12 +58,12 @@ public record RunText(RunReport report, Deliveries deliveries) {
     page.section(
         LocationTable.TITLE,
         TextTable.wrapping(
-            LocationTable.of(report.requestLocations()), 0, capabilities, row -> TextStyle.PLAIN));
+            LocationTable.of(report.requestLocations()), 0, capabilities, _ -> TextStyle.PLAIN));
     for (PlaceTable places : PlaceTable.of(report)) {
       page.section(
           TerminalText.harmless(places.title()),
           concat(
-              TextTable.wrapping(places.table(), 1, capabilities, row -> TextStyle.PLAIN),
+              TextTable.wrapping(places.table(), 1, capabilities, _ -> TextStyle.PLAIN),
               page.indented(List.of(places.note()), TextStyle.DIM)));
     }
     page.texts(

@@ -54,7 +54,7 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
         ErrorTable.brief(report, MAX_ERRORS),
         capabilities,
         MAX_TEXT,
-        group -> TextStyle.PLAIN,
+        _ -> TextStyle.PLAIN,
         (group, table) -> {
           ErrorText text = new ErrorText(group, capabilities, capabilities.textColumns() - 4);
           table.note(TextStyle.PLAIN, text.message());
@@ -79,7 +79,7 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
         LedgerTable.brief(report.ledgers(), LedgerResult::name),
         capabilities,
         MAX_NAME,
-        ledger -> TextStyle.PLAIN,
+        _ -> TextStyle.PLAIN,
         (ledger, table) -> {
           String note = LedgerTable.note(ledger);
           if (!note.isEmpty()) {
@@ -95,8 +95,7 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
     Table<CheckCount> table =
         RunTables.checks(failed, MAX_CHECKS, "more failed checks").withoutDetails();
     List<String> lines =
-        new ArrayList<>(
-            TextTable.layOut(table, capabilities, MAX_NAME, check -> TextStyle.DOUBTFUL));
+        new ArrayList<>(TextTable.layOut(table, capabilities, MAX_NAME, _ -> TextStyle.DOUBTFUL));
     int passed = report.checks().size() - failed.size();
     if (passed > 0) {
       lines.add(
@@ -139,7 +138,7 @@ record SummaryTables(RunReport report, TerminalCapabilities capabilities) {
   }
 
   private List<String> plain(Table<?> table) {
-    return TextTable.layOut(table, capabilities, MAX_TEXT, row -> TextStyle.PLAIN);
+    return TextTable.layOut(table, capabilities, MAX_TEXT, _ -> TextStyle.PLAIN);
   }
 
   private static boolean isComplete(DroneResult drone) {

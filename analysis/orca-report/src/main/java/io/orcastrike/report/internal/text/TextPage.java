@@ -47,7 +47,7 @@ public final class TextPage {
 
   /** Lays out a table without colours. A terminal truncates its texts at {@code maxText}. */
   List<String> table(Table<?> table, int maxText) {
-    return TextTable.layOut(table, capabilities, maxText, row -> TextStyle.PLAIN);
+    return TextTable.layOut(table, capabilities, maxText, _ -> TextStyle.PLAIN);
   }
 
   /** Sanitizes, wraps and indents texts. */

@@ -49,7 +49,7 @@ public final class TextTable {
       TerminalCapabilities capabilities,
       int maxText,
       Function<R, TextStyle> style) {
-    return layOut(table, capabilities, maxText, style, (row, text) -> {});
+    return layOut(table, capabilities, maxText, style, (_, _) -> {});
   }
 
   /** Lays out a table, and lets the caller add lines below each row. */

@@ -135,7 +135,7 @@ class SearchGalleryTest {
   void isLimitedByOrca() throws Exception {
     planned = arrivalRate(Rate.perSecond(30)).hold(HOLD);
     search = new CapacitySearch(LoadUnit.ARRIVALS_PER_SECOND, 10, 1, 1e7, 0.5, 2, 20);
-    bookMillis = rate -> 90L;
+    bookMillis = _ -> 90L;
     freezesFrom = 15;
 
     Gallery.assertIs("search-out-of-reach", TextSummary.of(find()));
@@ -243,7 +243,7 @@ class SearchGalleryTest {
   }
 
   private FinishedSearch find() throws Exception {
-    TrialEvaluator evaluator = new TrialEvaluator(plan(planned, it -> {}), Journey.BRIEF);
+    TrialEvaluator evaluator = new TrialEvaluator(plan(planned, _ -> {}), Journey.BRIEF);
     List<Trial> trials = new ArrayList<>();
     DecidingRuns runs = DecidingRuns.NONE;
     while (search.next(trials).isPresent() && runs.earlyEnd().isEmpty()) {

@@ -53,12 +53,12 @@ class SteadyRunTest {
   private static final ArrivalRate PLANNED =
       arrivalRate(perSecond(0)).rampTo(perSecond(7), Duration.ofHours(1));
   private static final TrialEvaluator READING =
-      new TrialEvaluator(Script.plan(PLANNED, it -> {}), Journey.BRIEF);
+      new TrialEvaluator(Script.plan(PLANNED, _ -> {}), Journey.BRIEF);
   private static final Threshold EASY = Metric.errorRate().below(0.5);
 
   @Test
   void holdsRateOnThreeDronesWithOverriddenThresholds() throws Exception {
-    RunReport report = steady(PLANNED, it -> {}, 150, EASY).drones(3).start().await();
+    RunReport report = steady(PLANNED, _ -> {}, 150, EASY).drones(3).start().await();
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.PASSED);
     assertThat(report.info().planned()).isEqualTo(SETTLE.plus(HOLD));
     assertThat(report.iterationTotals().planned()).isEqualTo(150 + 30);
@@ -112,7 +112,7 @@ class SteadyRunTest {
         steady(limited, it -> it.pause(Duration.ofMillis(100)), 100, EASY).start().await();
     assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
     Trial trial =
-        new TrialEvaluator(Script.plan(limited, it -> {}), Journey.BRIEF)
+        new TrialEvaluator(Script.plan(limited, _ -> {}), Journey.BRIEF)
             .of(100, report)
             .orElseThrow();
     assertThat(trial.outcome()).isEqualTo(Capacity.Outcome.FAILED);
@@ -121,7 +121,7 @@ class SteadyRunTest {
 
     RunReport tolerated = RunReportData.toBuilder(report).verdict(Verdict.PASSED).build();
     Trial full =
-        new TrialEvaluator(Script.plan(limited, it -> {}), Journey.BRIEF)
+        new TrialEvaluator(Script.plan(limited, _ -> {}), Journey.BRIEF)
             .of(100, tolerated)
             .orElseThrow();
     assertThat(full.outcome()).isEqualTo(Capacity.Outcome.FAILED);
@@ -136,7 +136,7 @@ class SteadyRunTest {
     RunReport report =
         steady(
                 PLANNED,
-                it -> {
+                _ -> {
                   throw new SocketException("Too many open files");
                 },
                 100,
@@ -152,9 +152,9 @@ class SteadyRunTest {
   void yieldsNoTrialWhenRunNeverStarted() throws Exception {
     Script script =
         new Script()
-            .load(PLANNED, it -> {})
+            .load(PLANNED, _ -> {})
             .setUp(
-                parameters -> {
+                _ -> {
                   throw new IllegalStateException("no");
                 });
     RunReport report = script.run().steady(9, SETTLE, HOLD).start().await();
@@ -166,13 +166,13 @@ class SteadyRunTest {
   void rejectsIncompatibleThresholdsAndPlans() {
     assertThatThrownBy(
             () ->
-                steady(PLANNED, it -> {}, 9, Metric.p95().scenario("gone").below(HOLD))
+                steady(PLANNED, _ -> {}, 9, Metric.p95().scenario("gone").below(HOLD))
                     .start()
                     .await())
         .isInstanceOf(InvalidPlanException.class)
         .hasMessageContaining("unknown scenario");
     assertThatThrownBy(
-            () -> new Script().load(iterations(3), it -> {}).run().steady(9, SETTLE, HOLD).start())
+            () -> new Script().load(iterations(3), _ -> {}).run().steady(9, SETTLE, HOLD).start())
         .hasMessageContaining("cannot hold a steady load");
   }
 
@@ -211,7 +211,7 @@ class SteadyRunTest {
     RunReport report =
         steady(
                 PLANNED,
-                it -> {},
+                _ -> {},
                 100,
                 Threshold.parse("throughput > 150/s"),
                 Threshold.parse("count > 500000"))

@@ -37,7 +37,7 @@ class TrialEvaluatorTest {
       new TrialEvaluator(
           Plan.named("shop")
               .load("visitors", arrivalRate(perSecond(10)).hold(ofSeconds(10)))
-              .scenario("buy", it -> {})
+              .scenario("buy", _ -> {})
               .build(),
           Journey.BRIEF);
 

@@ -19,12 +19,12 @@ class TrialLengthTest {
   private static final Plan PLAN =
       Plan.named("shop")
           .load("shoppers", arrivalRate(perSecond(75)).hold(ofSeconds(60)))
-          .scenario("browse", 8, it -> {})
-          .scenario("checkout", 2, it -> {})
+          .scenario("browse", 8, _ -> {})
+          .scenario("checkout", 2, _ -> {})
           .load("robots", arrivalRate(perSecond(25)).hold(ofSeconds(60)))
-          .scenario("crawl", it -> {})
+          .scenario("crawl", _ -> {})
           .load("office", users(5).hold(ofSeconds(60)))
-          .scenario("export", it -> {})
+          .scenario("export", _ -> {})
           .build();
 
   @Test

@@ -172,14 +172,14 @@ class UserSearchTest {
 
   @Test
   void refusesThresholdWithAPeriod() {
-    assertThatThrownBy(() -> search(4, it -> {}, FAST.from(ofSeconds(5))).build())
+    assertThatThrownBy(() -> search(4, _ -> {}, FAST.from(ofSeconds(5))).build())
         .isInstanceOf(InvalidSearchException.class)
         .hasMessageContaining("applies to a part");
   }
 
   @Test
   void warnsIfNoThresholdLimitsTheWaitOfUsers() throws Exception {
-    assertThat(search(4, it -> {}, FEW_ERRORS).build().warnings())
+    assertThat(search(4, _ -> {}, FEW_ERRORS).build().warnings())
         .singleElement()
         .asString()
         .startsWith("no latency threshold");
@@ -202,13 +202,13 @@ class UserSearchTest {
     Plan mixed =
         Plan.named("mixed")
             .load("visitors", arrivalRate(perSecond(50)).hold(ofSeconds(9)))
-            .scenario("visit", it -> {})
+            .scenario("visit", _ -> {})
             .load("office", users(5).hold(ofSeconds(9)))
-            .scenario("export", it -> {})
+            .scenario("export", _ -> {})
             .threshold(FAST)
             .build();
 
-    assertThat(CapacityFinder.of(new Script().plan(parameters -> mixed)::run).build().warnings())
+    assertThat(CapacityFinder.of(new Script().plan(_ -> mixed)::run).build().warnings())
         .containsExactly(
             "only the arrival rate is searched: every trial also has the 5 users of workload"
                 + " \"office\"");

@@ -196,7 +196,7 @@ final class Browser implements AutoCloseable {
           .getStore(ExtensionContext.Namespace.GLOBAL)
           .getOrComputeIfAbsent(
               Browser.class,
-              any -> {
+              _ -> {
                 try {
                   return new Browser();
                 } catch (IOException e) {

@@ -89,7 +89,7 @@ public final class MadeUpRun {
 
   private static DistributionBuilder[] builders(int many) {
     return IntStream.range(0, many)
-        .mapToObj(any -> new DistributionBuilder())
+        .mapToObj(_ -> new DistributionBuilder())
         .toArray(DistributionBuilder[]::new);
   }
 

@@ -29,7 +29,7 @@ final class ProbedRun {
   static RunReport of(List<String> names) {
     RunReport run = MadeUpRun.of(60);
     List<TargetSeries> target = new ArrayList<>();
-    target.add(series("idle", Kind.NUMBER, "always zero", 60, second -> 0));
+    target.add(series("idle", Kind.NUMBER, "always zero", 60, _ -> 0));
     target.add(
         series("heap", Kind.BYTES, "heap used", 60, second -> (100 + second % 10 * 20) << 20));
     target.add(series("cpu", Kind.SHARE, "process CPU", 60, second -> 0.2 + second / 200.0));

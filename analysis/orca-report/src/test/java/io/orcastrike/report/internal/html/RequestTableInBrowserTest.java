@@ -127,7 +127,7 @@ class RequestTableInBrowserTest {
 
   private static Stats request(String name, long millis, long failed) {
     DistributionBuilder times = new DistributionBuilder();
-    IntStream.range(0, 100).forEach(any -> times.record(millis * 1_000));
+    IntStream.range(0, 100).forEach(_ -> times.record(millis * 1_000));
     return StatsData.builder(Stats.Kind.REQUEST, name)
         .succeeded(100)
         .failed(failed)

@@ -34,9 +34,9 @@ class TargetSeriesTest {
     Lanes lanes =
         Lanes.of(
             List.of(
-                ProbedRun.series("jfr", Kind.SHARE, "CPU of the machine", 3, second -> 0.9),
-                ProbedRun.series("system", Kind.SHARE, "CPU of the machine", 3, second -> 0.8),
-                ProbedRun.series("heap", Kind.BYTES, "heap used", 3, second -> 9)),
+                ProbedRun.series("jfr", Kind.SHARE, "CPU of the machine", 3, _ -> 0.9),
+                ProbedRun.series("system", Kind.SHARE, "CPU of the machine", 3, _ -> 0.8),
+                ProbedRun.series("heap", Kind.BYTES, "heap used", 3, _ -> 9)),
             List.of(),
             List.of());
 
@@ -60,7 +60,7 @@ class TargetSeriesTest {
   void boundsTheValuesOfManySeries() {
     List<TargetSeries> many =
         IntStream.range(0, 450)
-            .mapToObj(i -> ProbedRun.series("n" + i, Kind.RATE, "", 300, second -> 1))
+            .mapToObj(i -> ProbedRun.series("n" + i, Kind.RATE, "", 300, _ -> 1))
             .toList();
     Lanes lanes = Lanes.of(many, List.of(), List.of());
 

@@ -25,7 +25,7 @@ record Accounting(JdbcClient database, TransactionTemplate transaction, Partner 
     ExecutorService workers = Executors.newFixedThreadPool(24);
     for (int id = 1; id <= 1000; id++) {
       int event = id;
-      workers.execute(() -> transaction.executeWithoutResult(status -> settle(event)));
+      workers.execute(() -> transaction.executeWithoutResult(_ -> settle(event)));
     }
     workers.shutdown();
   }

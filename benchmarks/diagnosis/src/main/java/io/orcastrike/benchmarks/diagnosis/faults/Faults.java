@@ -151,7 +151,7 @@ public final class Faults {
       case COMPUTATION -> repeat(slow(), () -> compute(1));
       case DOWNSTREAM -> partner.call("quote", slow());
       case BACKOFF -> retry();
-      case SECOND_CONNECTION -> transaction.executeWithoutResult(status -> approveAndRecord());
+      case SECOND_CONNECTION -> transaction.executeWithoutResult(_ -> approveAndRecord());
       case FUTURE -> repeat(occupying(1.3), () -> compute(1));
       case ASYNC -> partner.call("mail", occupying(1.3 * MAIL_THREADS));
       case BUSY_MACHINE -> compute(powers);
@@ -228,7 +228,7 @@ public final class Faults {
       }
     } catch (SQLException e) {
       throw new IllegalStateException(e);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -254,7 +254,7 @@ public final class Faults {
   private void approveAndRecord() {
     partner.call("approval", occupying(2));
     newTransaction.executeWithoutResult(
-        status -> database.sql("insert into audit default values").update());
+        _ -> database.sql("insert into audit default values").update());
   }
 
   private void logPayload() {
@@ -266,7 +266,7 @@ public final class Faults {
 
   private void countSale() {
     transaction.executeWithoutResult(
-        status -> {
+        _ -> {
           database.sql("update sales set total = total + 1").update();
           query(occupying(2));
         });

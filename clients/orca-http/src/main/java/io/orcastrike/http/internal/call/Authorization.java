@@ -69,7 +69,7 @@ final class Authorization implements Exchange {
     }
     try {
       renewal.run(this::renewTokens, unexpected);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return first; // the failed renewal has a warning of its own
     }
     Reply second = next.send(withTokens(request.withMask(first.request().mask())), handler);

@@ -106,13 +106,8 @@ public record Call(
   public Reply sendUnmeasured(Session session, BodyHandler handler)
       throws IOException, InterruptedException {
     Reply reply =
-        send(
-            session,
-            logIn(session),
-            (login, unexpected) -> login.run(),
-            new StepTimings(),
-            handler);
-    checks.require(reply, (check, passed, note) -> {});
+        send(session, logIn(session), (login, _) -> login.run(), new StepTimings(), handler);
+    checks.require(reply, (_, _, _) -> {});
     reply.decode();
     if (options.loadsResources().test(reply)) {
       IOException failure = new PageResources(session, reply).load();

@@ -64,7 +64,7 @@ public final class HttpStep {
       try {
         receiver.record(request.timeout(call.request().timeouts().whole()), () -> exchange(tokens));
         hasFailed = false;
-      } catch (TokenRejectedException e) {
+      } catch (TokenRejectedException _) {
         // The failure is recorded, and the test goes on with the second response.
       } catch (IOException | HttpRequirementException | LeakException e) {
         if (!continuesAfter(e)) {

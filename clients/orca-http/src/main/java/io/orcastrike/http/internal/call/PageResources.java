@@ -161,7 +161,7 @@ final class PageResources {
   private Stream<RequestAddress> resolve(String url) {
     try {
       return Stream.of(page.context().resolve(url));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return Stream.empty();
     }
   }
@@ -191,7 +191,7 @@ final class PageResources {
   }
 
   private StoredResponse fetch(RequestAddress address) throws IOException, InterruptedException {
-    String cookies = session.cookies(address, note -> {});
+    String cookies = session.cookies(address, _ -> {});
     StoredResponse stored = cache.get(address, cookies);
     if (stored != null && stored.isFresh(Instant.now())) {
       return stored;

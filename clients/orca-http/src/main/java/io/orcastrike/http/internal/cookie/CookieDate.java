@@ -46,7 +46,7 @@ public final class CookieDate {
               number(time, 2),
               number(time, 3))
           .toInstant(ZoneOffset.UTC);
-    } catch (DateTimeException e) {
+    } catch (DateTimeException _) {
       return null; // such as the 31st of February
     }
   }

@@ -38,15 +38,15 @@ public final class ValueText {
                       "an empty Optional",
                       place,
                       "check isPresent() first, or give a default with orElse(...)"));
-      case Collection<?> many ->
+      case Collection<?> _ ->
           throw new InvalidArgumentException(
               refusal("a collection", place, "pass one element, or String.join(\",\", ...)"));
-      case Map<?, ?> map ->
+      case Map<?, ?> _ ->
           throw new InvalidArgumentException(
               refusal("a map", place, "pass one of its values, or send it with json(map)"));
-      case Row row ->
+      case Row _ ->
           throw new UsageException(refusal("a row", place, "pass a field, as in row.text(\"id\")"));
-      case ResponseDetails response ->
+      case ResponseDetails _ ->
           throw new UsageException(
               refusal("a response", place, "pass a part of it, as in response.json(\"/id\")"));
       case Object other -> ownText(other, place);

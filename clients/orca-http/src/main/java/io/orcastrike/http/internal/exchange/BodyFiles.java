@@ -89,7 +89,7 @@ public final class BodyFiles {
       return resource.getProtocol().equals("file")
           ? Files.isDirectory(Path.of(resource.toURI()))
           : resource.getPath().endsWith("/");
-    } catch (URISyntaxException e) {
+    } catch (URISyntaxException _) {
       return false;
     }
   }

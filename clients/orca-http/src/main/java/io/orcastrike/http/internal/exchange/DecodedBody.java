@@ -45,7 +45,7 @@ public final class DecodedBody {
         body.bytes(); // only its compression can show that such a body was cut off
       }
       return body;
-    } catch (ResponseTooLargeException e) {
+    } catch (ResponseTooLargeException _) {
       throw KeptBody.tooLarge(maxBytes, call);
     }
   }
@@ -61,7 +61,7 @@ public final class DecodedBody {
         beginning.write(some, 0, count);
         count = decoded.read(some, 0, (int) Math.min(PIECE, max - beginning.size()));
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // the status matters more than a truncated body
     }
     return new KeptBody(beginning.toByteArray(), null, max, call);
@@ -73,7 +73,7 @@ public final class DecodedBody {
     int count;
     try (InputStream decoded = decoded()) {
       count = Math.max(decoded.read(some), 0);
-    } catch (IOException e) {
+    } catch (IOException _) {
       count = 0; // the head matters more
     }
     return new KeptBody(Arrays.copyOf(some, count), null, PIECE, call);

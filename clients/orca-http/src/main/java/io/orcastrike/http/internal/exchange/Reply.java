@@ -69,7 +69,7 @@ public record Reply(
               : null;
       RedirectStep last = next == null ? hop() : next;
       return last.isRedirected() ? Optional.of(last) : Optional.empty();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty(); // an invalid Location leads nowhere
     }
   }

@@ -40,7 +40,7 @@ public final class HtmlDocument {
   }
 
   private HtmlDocument(org.w3c.dom.Document xml, PageContext context) {
-    this.contextReader = any -> context;
+    this.contextReader = _ -> context;
     this.isXml = true;
     this.dom = xml;
   }

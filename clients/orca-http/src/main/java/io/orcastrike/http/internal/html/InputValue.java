@@ -83,7 +83,7 @@ final class InputValue {
   private static boolean isDate(String text, DateTimeFormatter format) {
     try {
       return !text.contains("w") && LocalDate.parse(text, format).getYear() > 0;
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       return false;
     }
   }

@@ -29,7 +29,7 @@ public record PageContext(
   private RequestAddress baseAddress() {
     try {
       return address.resolve(bytes(base));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return address; // an invalid base is ignored
     }
   }

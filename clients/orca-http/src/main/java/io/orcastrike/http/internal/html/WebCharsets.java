@@ -42,7 +42,7 @@ public final class WebCharsets {
       Charset named = Charset.forName(label.strip());
       String superset = SUPERSETS.get(named.name());
       return Optional.of(superset == null ? named : Charset.forName(superset));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
   }

@@ -78,12 +78,12 @@ final class AnnotationTranslator {
           Class<?> wanted = type.getMethod(attribute.getName()).getReturnType();
           values.put(attribute.getName(), translate(value, wanted, foreign));
         }
-      } catch (ReflectiveOperationException e) {
+      } catch (ReflectiveOperationException _) {
         throw untranslatable(foreign, foreign.annotationType());
       }
     }
     InvocationHandler handler =
-        (proxy, method, arguments) ->
+        (_, method, arguments) ->
             switch (method.getName()) {
               case "annotationType" -> type;
               case "equals", "hashCode", "toString" -> method.invoke(values, arguments);
@@ -125,7 +125,7 @@ final class AnnotationTranslator {
   private static @Nullable Class<?> counterpart(Class<?> type) {
     try {
       return Class.forName(ourName(type), false, AnnotationTranslator.class.getClassLoader());
-    } catch (ClassNotFoundException e) {
+    } catch (ClassNotFoundException _) {
       return null;
     }
   }

@@ -64,7 +64,7 @@ final class Classes {
           collect(field.getGenericType(), found);
         }
       }
-    } catch (NoClassDefFoundError | TypeNotPresentException e) {
+    } catch (NoClassDefFoundError | TypeNotPresentException _) {
       found.remove(type); // it may be in an ignored field; otherwise Jackson reports it
     }
   }

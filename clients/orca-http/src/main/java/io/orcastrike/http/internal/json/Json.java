@@ -52,7 +52,7 @@ public final class Json {
     try {
       new JsonDocument(text).json("");
       return true;
-    } catch (JsonException e) {
+    } catch (JsonException _) {
       return false;
     }
   }
@@ -65,7 +65,7 @@ public final class Json {
           action.accept(in.getText());
         }
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // A test may send invalid JSON on purpose.
     }
   }
@@ -75,7 +75,7 @@ public final class Json {
     try (JsonParser first = FACTORY.createParser(one);
         JsonParser second = FACTORY.createParser(other)) {
       return value(first, first.nextToken()).equals(value(second, second.nextToken()));
-    } catch (IOException | NumberFormatException | ArithmeticException e) {
+    } catch (IOException | NumberFormatException | ArithmeticException _) {
       return false; // such as an exponent that is out of range
     }
   }

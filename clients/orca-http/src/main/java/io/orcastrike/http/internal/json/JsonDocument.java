@@ -69,7 +69,7 @@ public final class JsonDocument {
     try {
       Source value = pointer.isEmpty() ? whole() : find(pointer, this::source);
       return value == null ? null : mapping.read(value, type);
-    } catch (IOException | RuntimeException e) { // a test's own deserializer may throw anything
+    } catch (IOException | RuntimeException _) { // a test's own deserializer may throw anything
       return null;
     }
   }
@@ -109,7 +109,7 @@ public final class JsonDocument {
     if (body.length >= MIN_NOTED_BYTES && !place.matches()) {
       try {
         return findByNotes(place, reader);
-      } catch (IOException | JsonException e) {
+      } catch (IOException | JsonException _) {
         // Only a search from the start can say where in the text the error is.
       }
     }

@@ -135,7 +135,7 @@ final class TestAnnotations extends JacksonAnnotationIntrospector {
         }
       } catch (UnfitException e) {
         return Optional.of(String.valueOf(e.getMessage()));
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException _) {
         // No other Jackson is known to help, so converting the class reports it.
       }
     }
@@ -188,7 +188,7 @@ final class TestAnnotations extends JacksonAnnotationIntrospector {
     try {
       Class.forName(className, false, loader);
       return true;
-    } catch (ClassNotFoundException e) {
+    } catch (ClassNotFoundException _) {
       return false;
     }
   }

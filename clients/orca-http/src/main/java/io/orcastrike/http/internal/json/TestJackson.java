@@ -96,7 +96,7 @@ final class TestJackson implements Jackson {
       type("databind.ObjectMapper");
       Object version = constant("cfg.PackageVersion", "VERSION");
       return isVersion3 || (int) call(version, "getMinorVersion") >= OLDEST_PREFERRED;
-    } catch (ReflectiveOperationException | LinkageError e) {
+    } catch (ReflectiveOperationException | LinkageError _) {
       return false;
     }
   }
@@ -140,7 +140,7 @@ final class TestJackson implements Jackson {
       return (name.startsWith(root)
               || name.startsWith(root.replace(VERSION_3, VERSION_2) + "annotation."))
           && Class.forName(name, false, loader) == type;
-    } catch (ClassNotFoundException e) {
+    } catch (ClassNotFoundException _) {
       return false;
     }
   }
@@ -192,7 +192,7 @@ final class TestJackson implements Jackson {
         Object name = call(step, isVersion3 ? "getPropertyName" : "getFieldName");
         place.append('/').append(name == null ? call(step, "getIndex") : name);
       }
-    } catch (ReflectiveOperationException notOfJackson) {
+    } catch (ReflectiveOperationException _) {
       // Only Jackson's own exceptions have these details.
     }
     return new JsonException(place.toString(), reason);
@@ -441,7 +441,7 @@ final class TestJackson implements Jackson {
     try {
       Class.forName(root + name, false, loader);
       return true;
-    } catch (ClassNotFoundException | LinkageError e) {
+    } catch (ClassNotFoundException | LinkageError _) {
       return false;
     }
   }

@@ -53,13 +53,7 @@ public final class Client implements AutoCloseable {
 
   /** Creates a client that connects to any origin, and reports to no drone. */
   public Client(HttpSettings settings) {
-    this(
-        settings,
-        origin -> {},
-        () -> {},
-        (counter, amount) -> {},
-        warning -> {},
-        UnaryOperator.identity());
+    this(settings, _ -> {}, () -> {}, (_, _) -> {}, _ -> {}, UnaryOperator.identity());
   }
 
   /**

@@ -81,7 +81,7 @@ public final class Marks {
   /** Returns the mark of an iteration's user. */
   public String of(Iteration it) {
     Owner owner = owner(it).get();
-    return owner.marks().computeIfAbsent(this, client -> compute(it, owner.account()));
+    return owner.marks().computeIfAbsent(this, _ -> compute(it, owner.account()));
   }
 
   private String compute(Iteration it, Optional<String> account) {
@@ -123,7 +123,7 @@ public final class Marks {
   private static String textOf(@Nullable KeptBody body) {
     try {
       return body == null ? "" : new String(body.bytes(), ISO_8859_1);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return ""; // the call reports that when it decodes the body
     }
   }

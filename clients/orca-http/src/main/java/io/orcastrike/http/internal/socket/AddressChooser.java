@@ -101,7 +101,7 @@ public final class AddressChooser {
     if (map.size() > MAX_REMEMBERED) {
       map.clear();
     }
-    return map.computeIfAbsent(key, absent -> factory.get());
+    return map.computeIfAbsent(key, _ -> factory.get());
   }
 
   /** One address and port of a host. */

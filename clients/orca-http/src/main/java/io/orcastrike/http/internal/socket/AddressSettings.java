@@ -81,7 +81,7 @@ public record AddressSettings(Map<String, List<InetAddress>> overrides, List<Ine
       // Brackets keep the JDK from looking up a malformed address as a name.
       boolean needsBrackets = text.contains(":") && !text.startsWith("[");
       return Optional.of(InetAddress.getByName(needsBrackets ? "[" + text + "]" : text));
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       return Optional.empty();
     }
   }

@@ -89,7 +89,7 @@ public final class HostResolver implements AutoCloseable {
     } catch (CancellationException | RejectedExecutionException e) {
       String why = threads.isShutdown() ? "client closed" : "too many unanswered lookups";
       throw new IOException("DNS lookup of " + host + " was aborted: " + why, e);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("DNS lookup of " + host + " was interrupted");
     }
@@ -109,7 +109,7 @@ public final class HostResolver implements AutoCloseable {
             "the DNS lookup of %s took more than 1 s, which counts in the times of the requests that waited for it; check the name server"
                 .formatted(host));
       }
-      running.compute(host, (name, task) -> null); // unlike remove, waits until it has been added
+      running.compute(host, (_, _) -> null); // unlike remove, waits until it has been added
     }
   }
 
@@ -117,9 +117,9 @@ public final class HostResolver implements AutoCloseable {
     try {
       while (!threads.isShutdown()) {
         Thread.sleep(REFRESH);
-        known.keySet().stream().takeWhile(host -> !threads.isShutdown()).forEach(this::update);
+        known.keySet().stream().takeWhile(_ -> !threads.isShutdown()).forEach(this::update);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt(); // closed
     }
   }
@@ -127,7 +127,7 @@ public final class HostResolver implements AutoCloseable {
   private void update(String host) {
     try {
       known.put(host, List.of(source.lookUp(host)));
-    } catch (UnknownHostException e) {
+    } catch (UnknownHostException _) {
       warnings.accept(
           "a DNS lookup of %s failed, so Orca kept its last addresses; check the name server"
               .formatted(host));

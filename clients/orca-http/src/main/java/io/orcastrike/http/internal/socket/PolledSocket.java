@@ -102,7 +102,7 @@ public final class PolledSocket implements ClientSocket {
     try {
       return (!probe && (key.interestOps() & TO_READ) != 0)
           || channel.read(ByteBuffer.allocate(1)) == 0;
-    } catch (CancelledKeyException e) {
+    } catch (CancelledKeyException _) {
       return false; // closed
     }
   }
@@ -165,7 +165,7 @@ public final class PolledSocket implements ClientSocket {
         key.interestOpsOr(operation);
         key.selector().wakeup();
       }
-    } catch (CancelledKeyException e) {
+    } catch (CancelledKeyException _) {
       throw new AsynchronousCloseException();
     }
     while (awaitedOperation != NOTHING) {

@@ -101,7 +101,7 @@ public final class Poller implements AutoCloseable {
         }
       }
       return System.nanoTime() - began < BUSY_NANOS;
-    } catch (ClosedSelectorException e) {
+    } catch (ClosedSelectorException _) {
       return false;
     } catch (IOException e) {
       throw new UncheckedIOException("select failed", e);
@@ -111,7 +111,7 @@ public final class Poller implements AutoCloseable {
   private void serve(SelectionKey key) {
     try {
       ((PolledSocket) key.attachment()).serve(key);
-    } catch (CancelledKeyException e) {
+    } catch (CancelledKeyException _) {
       sawClosing = true; // any waiter already knows
     }
   }

@@ -37,7 +37,7 @@ public final class PollerPool implements AutoCloseable {
     for (Poller poller : started) {
       try {
         poller.close();
-      } catch (IOException e) {
+      } catch (IOException _) {
         // shutting down anyway
       }
     }

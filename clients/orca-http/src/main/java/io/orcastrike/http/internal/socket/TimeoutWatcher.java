@@ -58,7 +58,7 @@ public final class TimeoutWatcher implements AutoCloseable {
     LockSupport.unpark(thread);
     try {
       thread.join();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt(); // it ends by itself
     }
   }

@@ -27,7 +27,7 @@ public record TlsSettings(TlsEngines engines, boolean verifyHosts, TlsSessions.S
   /** Returns settings with separate sessions for each pool, whose provider is not reported. */
   public static TlsSettings of(TlsOptions options) {
     return new TlsSettings(
-        new TlsEngines(options, provider -> {}), !options.trustsAll(), TlsSessions.Scope.POOL);
+        new TlsEngines(options, _ -> {}), !options.trustsAll(), TlsSessions.Scope.POOL);
   }
 
   /**
@@ -73,7 +73,7 @@ public record TlsSettings(TlsEngines engines, boolean verifyHosts, TlsSessions.S
   private static List<SNIServerName> serverNames(String host) {
     try {
       return List.of(new SNIHostName(host.getBytes(US_ASCII)));
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return List.of();
     }
   }

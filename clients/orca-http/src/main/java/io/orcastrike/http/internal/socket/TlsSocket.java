@@ -297,7 +297,7 @@ public final class TlsSocket implements ClientSocket {
       engine.closeOutbound();
       while (!engine.isOutboundDone() && wrap(nothing).bytesProduced() > 0) {}
       flush();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // the server has gone
     } finally {
       release();

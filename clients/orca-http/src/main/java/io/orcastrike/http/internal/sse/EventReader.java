@@ -69,7 +69,7 @@ public final class EventReader {
     reading.interrupt();
     try {
       reading.join(MAX_STOP);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt(); // it still ends by itself
     }
   }

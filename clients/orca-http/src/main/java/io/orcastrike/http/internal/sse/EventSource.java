@@ -377,7 +377,7 @@ public final class EventSource<E> {
         recordStream(end.nanos(), end.failure());
       }
       case Disconnected(End end) -> finish(end.nanos(), null);
-      case Finished finished -> {}
+      case Finished _ -> {}
     }
   }
 
@@ -469,7 +469,7 @@ public final class EventSource<E> {
         if (state.buffer().put(new Message<>(event, size, nanos), state.recorder()::dropped)) {
           gaps.resumed(System.nanoTime());
         }
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         gaps.resumed(System.nanoTime());
         Thread.currentThread().interrupt();
         throw new InterruptedIOException(state.name() + " is closed");
@@ -507,8 +507,8 @@ public final class EventSource<E> {
     /** Leaves out the addresses and counts that would give each loss a reason of its own. */
     private static String reason(IOException failure) {
       return switch (failure) {
-        case HttpTimeoutException e -> "silent or open for longer than a timeout of the test";
-        case EOFException e -> "connection closed";
+        case HttpTimeoutException _ -> "silent or open for longer than a timeout of the test";
+        case EOFException _ -> "connection closed";
         default ->
             String.valueOf(Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
       };

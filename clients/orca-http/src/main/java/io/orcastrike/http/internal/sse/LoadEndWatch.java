@@ -94,7 +94,7 @@ final class LoadEndWatch {
   boolean await(long until, Waiting waiting) throws InterruptedException {
     CompletableFuture<Boolean> timer =
         Waits.completeAfter(until - System.nanoTime(), new CompletableFuture<>(), false);
-    CompletableFuture<Boolean> ended = timer.applyToEither(reached, either -> reached.isDone());
+    CompletableFuture<Boolean> ended = timer.applyToEither(reached, _ -> reached.isDone());
     try {
       return switch (waiting) {
         case FOR_EVENT -> ended.get();

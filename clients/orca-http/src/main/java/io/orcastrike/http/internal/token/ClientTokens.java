@@ -45,7 +45,7 @@ public final class ClientTokens {
   }
 
   private BoundedCache<Object, TokenState> newCache(boolean isShared) {
-    return new BoundedCache<>(key -> new TokenState(this, isShared, clock));
+    return new BoundedCache<>(_ -> new TokenState(this, isShared, clock));
   }
 
   /** Replaces the time by which tokens expire. For tests, before the first token. */
@@ -61,8 +61,8 @@ public final class ClientTokens {
     try {
       return login.logIn(refreshToken);
     } finally {
-      IN_ANY_LOGIN.compute(thread, (key, own) -> outer);
-      loggingIn.compute(thread, (key, own) -> outerIsShared);
+      IN_ANY_LOGIN.compute(thread, (_, _) -> outer);
+      loggingIn.compute(thread, (_, _) -> outerIsShared);
     }
   }
 

@@ -71,10 +71,10 @@ public final class EchoServer implements AutoCloseable {
         Socket socket = server.accept();
         try {
           threads.execute(() -> answer(socket));
-        } catch (RejectedExecutionException e) {
+        } catch (RejectedExecutionException _) {
           socket.close(); // accepted while closing
         }
-      } catch (IOException e) {
+      } catch (IOException _) {
         return; // closed
       }
     }
@@ -98,7 +98,7 @@ public final class EchoServer implements AutoCloseable {
           socket.getOutputStream().write(answers < ANSWERS ? ANSWER : LAST_ANSWER);
         }
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // hung up
     }
   }

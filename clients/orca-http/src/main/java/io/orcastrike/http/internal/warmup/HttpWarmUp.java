@@ -75,7 +75,7 @@ public record HttpWarmUp(boolean secure, boolean http2, Clients clients) {
       if (http2 && !isHttp2Loaded) {
         // Even if the drone runs no warm-up iterations, the first users must not wait for its
         // classes.
-        drone.warmUp(runner -> withHttp2(Client::ping));
+        drone.warmUp(_ -> withHttp2(Client::ping));
         isHttp2Loaded = true;
       }
       Duration length = drone.warmUpLength();
@@ -110,7 +110,7 @@ public record HttpWarmUp(boolean secure, boolean http2, Clients clients) {
       withHttp1(client -> client.run(it));
     }
     // Those servers have no name, but most targets do.
-    try (HostResolver names = new HostResolver(InetAddress::getAllByName, warning -> {})) {
+    try (HostResolver names = new HostResolver(InetAddress::getAllByName, _ -> {})) {
       names.lookUp("localhost", System.nanoTime() + MAX_LOOKUP.toNanos());
     }
   }

@@ -133,7 +133,7 @@ final class ConnectionOpener {
     } catch (UnknownHostException e) {
       String message = "unknown host: " + host + proxyAdvice();
       throw (UnknownHostException) new UnknownHostException(message).initCause(e.getCause());
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       // Not an HttpTimeoutException, which would count as a slow target.
       throw new UnknownHostException("DNS lookup of " + host + " timed out; check the name server");
     } finally {

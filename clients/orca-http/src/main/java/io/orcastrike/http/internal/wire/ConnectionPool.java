@@ -99,7 +99,7 @@ final class ConnectionPool implements Connections.Pool {
     if (!connection.isFresh()) {
       try {
         return new WireExchange(connection, request, timings).run();
-      } catch (UnansweredException e) {
+      } catch (UnansweredException _) {
         try {
           request = routed(asked.again());
         } catch (IOException | InterruptedException | RuntimeException | Error failure) {

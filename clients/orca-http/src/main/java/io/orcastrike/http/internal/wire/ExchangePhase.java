@@ -69,9 +69,9 @@ public enum ExchangePhase {
     String message = "%s failed: %s%s".formatted(what, cause.getMessage(), detail);
     IOException failure =
         switch (cause) {
-          case MalformedResponseException malformed -> new MalformedResponseException(message);
-          case EOFException end -> new EOFException(message);
-          case SSLException tls -> new SSLException(message);
+          case MalformedResponseException _ -> new MalformedResponseException(message);
+          case EOFException _ -> new EOFException(message);
+          case SSLException _ -> new SSLException(message);
           default -> this == CONNECT ? new ConnectException(message) : new IOException(message);
         };
     failure.initCause(cause);

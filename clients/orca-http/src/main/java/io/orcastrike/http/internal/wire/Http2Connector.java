@@ -96,7 +96,7 @@ public final class Http2Connector {
         if (tls != null) {
           tls.abort();
         }
-      } catch (IOException e) {
+      } catch (IOException _) {
         // it is of no use either way
       }
     }

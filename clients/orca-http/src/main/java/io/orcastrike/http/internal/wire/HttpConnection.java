@@ -174,7 +174,7 @@ final class HttpConnection extends Expirable {
     boolean isQuiet;
     try {
       isQuiet = socket.isQuiet(forceProbe || System.nanoTime() - input.filledAt() >= REST);
-    } catch (IOException e) {
+    } catch (IOException _) {
       isQuiet = false;
     }
     if (!isQuiet) {
@@ -202,7 +202,7 @@ final class HttpConnection extends Expirable {
   private void awaitClose() {
     try {
       input.fill();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // a reset is a close too
     }
     if (isOverdue()) {
@@ -222,7 +222,7 @@ final class HttpConnection extends Expirable {
         keep();
         pool.release(this);
         return;
-      } catch (IOException e) {
+      } catch (IOException _) {
         // its poller has stopped, so close it
       }
     }
@@ -243,7 +243,7 @@ final class HttpConnection extends Expirable {
   void close() {
     try {
       socket.close();
-    } catch (IOException e) {
+    } catch (IOException _) {
       end();
     }
   }
@@ -252,7 +252,7 @@ final class HttpConnection extends Expirable {
   protected void end() {
     try {
       socket.abort();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // it is of no use either way
     }
   }

@@ -50,7 +50,7 @@ public record HttpProxy(Origin address, String login, ProxyBypass bypass) {
           Origin.of("http", authority.substring(at + 1)),
           at < 0 ? "" : login(authority.substring(0, at)),
           new ProxyBypass(bypass));
-    } catch (URISyntaxException e) {
+    } catch (URISyntaxException _) {
       throw new IllegalArgumentException(
           rule
               + "; percent-encode special characters, such as %40 for @"); // e may quote a password

@@ -83,7 +83,7 @@ public record Origin(boolean secure, String host, int port) {
     try {
       String name = IDN.toASCII(host);
       return isName(name) ? name : "";
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return "";
     }
   }

@@ -57,7 +57,7 @@ public final class ProxyBypass {
       return parts.matches()
           ? new Entry(hosts(parts.group(1)), Integer.parseInt(parts.group(2)))
           : new Entry(hosts(text), ANY_PORT);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new IllegalArgumentException(
           "host to bypass must be a name such as acme.com or acme.com:8080, an address, a range such as 10.0.0.0/8, or *, was \"%s\""
               .formatted(Addresses.rejected(text)));
@@ -66,7 +66,7 @@ public final class ProxyBypass {
 
   private static Predicate<String> hosts(String text) {
     if (text.equals("*")) {
-      return any -> true;
+      return _ -> true;
     }
     Matcher range = RANGE.matcher(text);
     Optional<byte[]> address = bytes(range.matches() ? range.group(1) : text);

@@ -54,7 +54,7 @@ abstract sealed class ResponseBody extends WireResponse.Body
     try {
       discard();
       return true;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }

@@ -55,7 +55,7 @@ public final class WireClient implements AutoCloseable {
 
   /** Creates a client that may connect to any origin. */
   public WireClient(WireSettings settings) {
-    this(settings, origin -> {}, null, warning -> {});
+    this(settings, _ -> {}, null, _ -> {});
   }
 
   /**

@@ -14,7 +14,7 @@ class BodyReadingsTest {
     // A garbage collection may come between two calls, but not in every attempt.
     assertThat(IntStream.range(0, 10).boxed())
         .anyMatch(
-            attempt -> {
+            _ -> {
               Object first = readings.of(Object.class, Object::new);
               return readings.of(String.class, () -> "text").equals("text")
                   && readings.of(Object.class, Object::new) == first;

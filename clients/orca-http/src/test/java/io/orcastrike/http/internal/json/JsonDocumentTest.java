@@ -68,7 +68,7 @@ class JsonDocumentTest {
     }
     if (kind >= 4) {
       List<Object> elements = new ArrayList<>();
-      IntStream.range(0, random.nextInt(4)).forEach(i -> elements.add(value(random, depth - 1)));
+      IntStream.range(0, random.nextInt(4)).forEach(_ -> elements.add(value(random, depth - 1)));
       return elements;
     }
     return switch (kind) {

@@ -155,7 +155,7 @@ class JdkServerTest {
         new WireSettings(
             Timeouts.standard(),
             new TlsSettings(
-                new TlsEngines(TlsOptions.STANDARD.withContext(context), name -> {}),
+                new TlsEngines(TlsOptions.STANDARD.withContext(context), _ -> {}),
                 verifyHosts,
                 Scope.POOL),
             AddressSettings.STANDARD,

@@ -183,9 +183,9 @@ class NginxTest {
 
   private static void awaitListening() throws Exception {
     while (true) {
-      try (Socket socket = new Socket("127.0.0.1", secure.port())) {
+      try (Socket _ = new Socket("127.0.0.1", secure.port())) {
         return;
-      } catch (IOException e) {
+      } catch (IOException _) {
         assertThat(nginx.isAlive())
             .as(Files.readString(folder.resolve("nginx.log"), UTF_8))
             .isTrue();

@@ -78,7 +78,7 @@ class RequestBodyTest {
   @Test
   void sendsEmptyChunkedBody() throws Exception {
     try (ScriptedServer server = new ScriptedServer(this::receiveChunks)) {
-      assertThat(send(server, Sent.chunked("POST", out -> {}), new PhaseTimings()))
+      assertThat(send(server, Sent.chunked("POST", _ -> {}), new PhaseTimings()))
           .isEqualTo("200 ok");
       next();
       assertThat(next()).isEqualTo("0\r\n\r\n");
@@ -123,7 +123,7 @@ class RequestBodyTest {
           Sent.sized(
               "POST",
               5,
-              out -> {
+              _ -> {
                 throw new FileNotFoundException("order.json");
               });
       assertThatThrownBy(() -> connections.exchange(server.origin(), failing, new PhaseTimings()))
@@ -134,7 +134,7 @@ class RequestBodyTest {
           Sent.sized(
               "POST",
               5,
-              out -> {
+              _ -> {
                 throw new IllegalStateException("mistake");
               });
       assertThatThrownBy(() -> connections.exchange(server.origin(), wrong, new PhaseTimings()))

@@ -249,7 +249,7 @@ class ReusedConnectionTest {
   private static boolean isSocket(Path file) {
     try {
       return Files.readSymbolicLink(file).toString().startsWith("socket:");
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false; // closed meanwhile
     }
   }

@@ -86,7 +86,7 @@ final class ScriptedServer implements AutoCloseable {
         Line line = new Line(server.accept(), lines.size() + 1);
         lines.add(line);
         threads.add(Thread.ofVirtual().start(() -> play(line)));
-      } catch (IOException e) {
+      } catch (IOException _) {
         return; // closed
       }
     }
@@ -95,7 +95,7 @@ final class ScriptedServer implements AutoCloseable {
   private void play(Line line) {
     try (line.socket) {
       script.play(line);
-    } catch (IOException e) {
+    } catch (IOException _) {
       // the client has gone, or the test is at its end
     } catch (Exception e) {
       throw new IllegalStateException(e);

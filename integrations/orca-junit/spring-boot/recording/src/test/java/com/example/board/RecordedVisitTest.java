@@ -41,8 +41,8 @@ class RecordedVisitTest {
           .parameter("target", "http://localhost:" + port)
           .parameter("rate", 10)
           .parameter("duration", "2s")
-          .secrets(name -> Optional.of("sesame"))
-          .results(runId -> folder.resolve("out"))
+          .secrets(_ -> Optional.of("sesame"))
+          .results(_ -> folder.resolve("out"))
           .start()
           .await();
     }

@@ -46,7 +46,7 @@ final class Part {
           leaseUntil = Math.max(leaseUntil, arrival.sentAt() + LEASE);
       case Message.Acknowledgement answer when answer.view() == Membership.PUT_OUT ->
           bar("it was put out");
-      case Message.Lost unused -> bar("it was told that it is lost");
+      case Message.Lost _ -> bar("it was told that it is lost");
       case Message.LeaderHeartbeat heartbeat when hasBegun() -> heard(heartbeat);
       default -> {}
     }

@@ -24,8 +24,8 @@ final class PausingInbox implements Transport {
   private static final Plan PLAN =
       Plan.named("shop")
           .load("load", LoadProfile.iterations(1))
-          .scenario("pay", it -> {})
-          .verify(Ledger.named(SimLedger.NAME), Duration.ZERO, (run, found) -> {})
+          .scenario("pay", _ -> {})
+          .verify(Ledger.named(SimLedger.NAME), Duration.ZERO, (_, _) -> {})
           .build();
 
   private final SimLeader leader;

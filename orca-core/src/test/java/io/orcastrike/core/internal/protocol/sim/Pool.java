@@ -171,7 +171,7 @@ final class Pool {
             left.add(drone.process);
           }
         }
-        case Message.Preparing unused -> preparing.putIfAbsent(drone.process, rollCalls);
+        case Message.Preparing _ -> preparing.putIfAbsent(drone.process, rollCalls);
         case Message.Refuse refuse
             when refuse.kind() == RefusalKind.OVER_LIMITS
                 && left.add(drone.process)
@@ -179,9 +179,9 @@ final class Pool {
           firstOverLimits = overLimits.isEmpty() ? rollCalls : firstOverLimits;
           overLimits.add(drone.name);
         }
-        case Message.Refuse unused when left.add(drone.process) && hasPlace ->
+        case Message.Refuse _ when left.add(drone.process) && hasPlace ->
             refusedAt.put(drone.name, rollCalls);
-        case Message.Join unused -> refusedAt.remove(drone.name);
+        case Message.Join _ -> refusedAt.remove(drone.name);
         default -> {}
       }
       if (overLimits.contains(drone.name) && overLimits.size() == names.size()) {

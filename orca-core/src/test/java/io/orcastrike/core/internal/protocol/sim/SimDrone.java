@@ -323,14 +323,14 @@ final class SimDrone extends Participant {
           load = null;
           preparedAt = Long.MAX_VALUE;
         }
-        case Effect.Unfit unused -> {
+        case Effect.Unfit _ -> {
           world.counts.unfit++;
           restart(2 * SECOND);
         }
-        case Effect.Downloaded unused -> throw new AssertionError("no simulated run has rows");
-        case Effect.Follow unused -> throw new AssertionError("no simulated workload waits");
-        case Effect.Discarded unused -> world.counts.discarded++;
-        case Effect.OfLeader unused -> {}
+        case Effect.Downloaded _ -> throw new AssertionError("no simulated run has rows");
+        case Effect.Follow _ -> throw new AssertionError("no simulated workload waits");
+        case Effect.Discarded _ -> world.counts.discarded++;
+        case Effect.OfLeader _ -> {}
       }
     }
   }

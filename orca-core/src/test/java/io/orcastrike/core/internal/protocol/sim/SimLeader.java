@@ -291,7 +291,7 @@ final class SimLeader extends Participant {
           }
         }
         case Effect.Lost lost -> lost(lost);
-        case Effect.Over unused -> over = true;
+        case Effect.Over _ -> over = true;
         default -> {}
       }
     }
@@ -427,7 +427,7 @@ final class SimLeader extends Participant {
         process,
         next - 1);
     nextBatch.put(process, batch.number() + 1);
-    CountAggregator sums = merged.computeIfAbsent(drone, key -> new CountAggregator());
+    CountAggregator sums = merged.computeIfAbsent(drone, _ -> new CountAggregator());
     if (batch.snapshot() != null) {
       sums.add(batch.snapshot());
     }

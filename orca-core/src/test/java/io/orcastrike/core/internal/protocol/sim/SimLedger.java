@@ -146,7 +146,7 @@ final class SimLedger {
   /** Reads the store, and compares the leader's result with the truth. */
   void verify(IntPredicate isComplete) {
     IntPredicate believed =
-        world.mistake == Mistake.TRUSTS_INCOMPLETE_WRITES ? drone -> true : isComplete;
+        world.mistake == Mistake.TRUSTS_INCOMPLETE_WRITES ? _ -> true : isComplete;
     LedgerReading reading = history().reading(NAME, ids, believed, UnaryOperator.identity());
     for (Write write : writes) {
       for (int i = 0; i < write.copies; i++) {

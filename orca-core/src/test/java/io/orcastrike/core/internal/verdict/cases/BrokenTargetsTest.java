@@ -297,7 +297,7 @@ class BrokenTargetsTest extends Cases {
             it -> {
               try {
                 call(it, "file", 5, it.random().nextInt(10) < 6);
-              } catch (IOException e) {
+              } catch (IOException _) {
                 /* carry on */
               }
               it.pause(ofSeconds(1));
@@ -400,7 +400,7 @@ class BrokenTargetsTest extends Cases {
                       call(it, "cart", 2);
                       try {
                         call(it, "voucher", 2, it.number() % 25 == 0);
-                      } catch (IOException e) {
+                      } catch (IOException _) {
                         /* carry on */
                       }
                     }))

@@ -493,7 +493,7 @@ class DisruptionsTest extends Cases {
         it -> {
           try {
             call(it, now() < 15 ? "log in" : "pay", 10, during(10, 15));
-          } catch (IOException e) {
+          } catch (IOException _) {
             call(it, "pay", 10);
           }
         });

@@ -45,7 +45,7 @@ class EarlyEndLawTest {
         Verdict.FAILED,
         leaveAt + 1,
         shop ->
-            shop.staff(warmUp == 0 ? SIX : SIX.warmUp(ofSeconds(warmUp)), leaveAt, user -> true)
+            shop.staff(warmUp == 0 ? SIX : SIX.warmUp(ofSeconds(warmUp)), leaveAt, _ -> true)
                 .threshold(throughput().above(perSecond(10)))
                 .threshold(throughput().iterations().above(perSecond(10)))
                 .threshold(throughput().step("page").above(perSecond(1)).over(ofSeconds(5)))
@@ -63,7 +63,7 @@ class EarlyEndLawTest {
             Verdict.FAILED,
             21,
             shop ->
-                shop.staff(SIX, 20, user -> true)
+                shop.staff(SIX, 20, _ -> true)
                     .threshold(failedTime("staff").atMost(1))
                     .threshold(throughput().above(perSecond(5)).until(ofSeconds(10)))
                     .threshold(count().atLeast(100))
@@ -80,7 +80,7 @@ class EarlyEndLawTest {
 
   @Test
   void endsIfADroneNeverHadUsers() throws Exception {
-    assertLaw(Verdict.FAILED, 1, shop -> shop.staff(users(2).hold(ofSeconds(40)), 0, user -> true));
+    assertLaw(Verdict.FAILED, 1, shop -> shop.staff(users(2).hold(ofSeconds(40)), 0, _ -> true));
   }
 
   @ParameterizedTest
@@ -97,7 +97,7 @@ class EarlyEndLawTest {
         Verdict.FAILED,
         25,
         shop ->
-            shop.staff(SIX, 0, user -> true)
+            shop.staff(SIX, 0, _ -> true)
                 .load("guests", Cases.open(1, 5))
                 .startAfter(ofSeconds(10))
                 .scenario(
@@ -114,7 +114,7 @@ class EarlyEndLawTest {
         Verdict.NOT_COMPLETED,
         10,
         shop ->
-            shop.staff(SIX, 0, user -> true)
+            shop.staff(SIX, 0, _ -> true)
                 .load("jobs", iterations(1_000).users(3).maxDuration(ofSeconds(10)))
                 .scenario("job", it -> it.step("job", () -> shop.run.sleep(500))));
   }
@@ -136,7 +136,7 @@ class EarlyEndLawTest {
         3,
         shop -> {
           shop.run.throttle(ofMillis(600), ofMillis(100), ofSeconds(2));
-          shop.staff(SIX, 2, user -> true);
+          shop.staff(SIX, 2, _ -> true);
         });
   }
 

@@ -280,7 +280,7 @@ class ErrorBodiesTest extends Cases {
   private void sleep(long millis) {
     try {
       run.sleep(millis);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

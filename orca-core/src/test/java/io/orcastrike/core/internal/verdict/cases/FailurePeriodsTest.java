@@ -69,7 +69,7 @@ class FailurePeriodsTest extends Cases {
         .scenario(
             "look",
             it -> {
-              double ready = cachedAt.computeIfAbsent(it.random().nextInt(60), key -> now() + 0.7);
+              double ready = cachedAt.computeIfAbsent(it.random().nextInt(60), _ -> now() + 0.7);
               call(it, "product", ready < now() ? 10 : 700);
             })
         .threshold(TIME)

@@ -25,7 +25,7 @@ class FailuresInAPassTest extends Cases {
   private void callAndCheck(Iteration it, boolean fails) throws Exception {
     try {
       call(it, "order", 10, fails);
-    } catch (IOException e) {
+    } catch (IOException _) {
       // as with continueOnFailure()
     }
     it.check("has an id", !fails);
@@ -205,7 +205,7 @@ class FailuresInAPassTest extends Cases {
               call(it, "home", 10);
               try {
                 it.require("is a page", false);
-              } catch (RequirementException e) {
+              } catch (RequirementException _) {
                 // so no request fails
               }
             });

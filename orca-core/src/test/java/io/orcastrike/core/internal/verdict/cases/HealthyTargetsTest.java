@@ -189,7 +189,7 @@ class HealthyTargetsTest extends Cases {
                   () -> {
                     try {
                       throw new IOException("401");
-                    } catch (IOException expected) {
+                    } catch (IOException _) {
                       run.sleep(10);
                     }
                   });

@@ -43,7 +43,7 @@ class HungRequestsTest extends Cases {
             it -> {
               try {
                 buy(it, now() > 100, 2_000);
-              } catch (IOException e) {
+              } catch (IOException _) {
                 call(it, "help", 100);
               }
               it.pause(ofSeconds(30));

@@ -202,7 +202,7 @@ class LeavingUsersTest extends Cases {
                 call(it, "page", 100);
                 try {
                   it.leave(REASON);
-                } catch (RuntimeException e) {
+                } catch (RuntimeException _) {
                   // like a test that continues after any error
                 }
               }
@@ -231,7 +231,7 @@ class LeavingUsersTest extends Cases {
   private String logIn(Iteration it, boolean isRefused) throws Exception {
     try {
       call(it, "log in", 10, isRefused);
-    } catch (IOException e) {
+    } catch (IOException _) {
       refusedUsers.add(it.user());
       it.leave(REASON);
     }

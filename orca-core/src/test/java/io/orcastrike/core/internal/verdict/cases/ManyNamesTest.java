@@ -28,7 +28,7 @@ class ManyNamesTest extends Cases {
   private static final int TOO_MANY = 3_300;
 
   private static final long LAST = TOO_MANY - 1;
-  private static final LongPredicate NONE = number -> false;
+  private static final LongPredicate NONE = _ -> false;
 
   @Case
   void judgesAThousandOperationsByName(int drones) throws Exception {

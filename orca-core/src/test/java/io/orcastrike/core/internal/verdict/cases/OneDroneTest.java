@@ -61,7 +61,7 @@ class OneDroneTest extends Cases {
               }
               try {
                 call(it, "page", 5, isThird(it) && now() > 7.5);
-              } catch (IOException e) {
+              } catch (IOException _) {
                 call(it, "error page", 5);
               }
             });

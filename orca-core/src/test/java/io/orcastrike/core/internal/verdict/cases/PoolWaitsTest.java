@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 @Tag("slow")
 class PoolWaitsTest extends Cases {
   private static final Threshold FAST = p95().eachRequest().below(ofMillis(500));
-  private static final LongUnaryOperator HEALTHY = start -> 100;
+  private static final LongUnaryOperator HEALTHY = _ -> 100;
 
   private final Queue<Long> freeAt = new PriorityQueue<>();
   private long timeout = 60_000;
@@ -67,7 +67,7 @@ class PoolWaitsTest extends Cases {
   @Case
   void blamesASmallPoolBeforeAVeryFastServiceWithoutOtherPhases(int drones) throws Exception {
     hasPhases = false;
-    plan.load("shoppers", open(80, 20)).scenario("buy", it -> get(it, 1, start -> 15));
+    plan.load("shoppers", open(80, 20)).scenario("buy", it -> get(it, 1, _ -> 15));
     plan.threshold(FAST);
 
     assertThat(waits(drones, Verdict.FAILED)).hasSize(1);
@@ -75,7 +75,7 @@ class PoolWaitsTest extends Cases {
 
   @Case
   void doesNotBlameALargePoolThatASlowServiceFills(int drones) throws Exception {
-    plan.load("shoppers", open(400, 10)).scenario("buy", it -> get(it, 200, start -> 1_000));
+    plan.load("shoppers", open(400, 10)).scenario("buy", it -> get(it, 200, _ -> 1_000));
     plan.threshold(FAST);
 
     assertThat(waits(drones, Verdict.FAILED)).isEmpty();

@@ -259,7 +259,7 @@ class StoriesTest extends Cases {
     Story sixthOfPay = new Story(OPEN, it -> Answer.ERROR.when(it.isPay() && it.n % 6 == 0));
     Threshold half = errorRate().below(0.5);
     return Stream.of(
-        Named.of("healthy", recommended(BRIEF, it -> Answer.OK)),
+        Named.of("healthy", recommended(BRIEF, _ -> Answer.OK)),
         Named.of("limiter", limiter),
         Named.of(
             "limiter with more limits", limiter.and(VISITS).and(failedTime("load").atMost(0.8))),

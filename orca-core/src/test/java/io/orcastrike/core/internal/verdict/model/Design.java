@@ -172,7 +172,7 @@ record Design(List<Load> loads, int drones, double timeout, double errors) {
       if (load.start > 0) {
         plan.startAfter(Duration.ofSeconds(load.start));
       }
-      load.journeys.forEach(journey -> plan.scenario(journey.name, it -> {}));
+      load.journeys.forEach(journey -> plan.scenario(journey.name, _ -> {}));
     }
     thresholds.forEach(plan::threshold);
     return RunPlan.of(

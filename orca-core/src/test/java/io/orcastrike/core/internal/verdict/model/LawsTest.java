@@ -135,7 +135,7 @@ class LawsTest {
 
   private static void assertNeverPasses(
       Predicate<RunReport> hasFailed, BiFunction<ModelRun, Fault, RunReport> variant) {
-    assertNeverPasses(run -> true, hasFailed, variant);
+    assertNeverPasses(_ -> true, hasFailed, variant);
   }
 
   /** Gives each chosen plan an outage, and checks a variant of the runs that then fail. */

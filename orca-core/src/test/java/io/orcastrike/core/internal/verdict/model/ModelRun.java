@@ -46,14 +46,14 @@ public final class ModelRun {
    * has the thresholds that the guides recommend.
    */
   public static ModelRun of(long seed) {
-    return new ModelRun(seed, (design, drawn) -> drawn);
+    return new ModelRun(seed, (_, drawn) -> drawn);
   }
 
   /** Draws a run whose sessions expire at some tenth of its length. */
   static ModelRun withExpiredSessions(long seed) {
     return new ModelRun(
         seed,
-        (design, drawn) ->
+        (design, _) ->
             new Fault(
                 Fault.Type.EXPIRED_SESSIONS,
                 "",

@@ -97,7 +97,7 @@ final class Replay {
     boolean isLost = lostAt < design.end();
     int drones = design.drones();
     List<String> names = IntStream.rangeClosed(1, drones).mapToObj(i -> "drone-" + i).toList();
-    RunResults results = new RunResults(() -> plan, names, Duration.ZERO, second -> {});
+    RunResults results = new RunResults(() -> plan, names, Duration.ZERO, _ -> {});
     List<Drone> team = IntStream.range(0, drones).mapToObj(Drone::new).toList();
     PriorityQueue<Sent> inbox = new PriorityQueue<>(arrival);
     team.forEach(drone -> inbox.add(drone.next()));
@@ -136,7 +136,7 @@ final class Replay {
                                     .drones()
                                     .get(i)
                                     .sums()
-                                    .totals(name -> true, true)))
+                                    .totals(_ -> true, true)))
                         .build())
             .toList();
     RunEnd end =

@@ -136,7 +136,7 @@ final class Simulation {
         history.drops().add(new History.Drop(load, drone, due, now, !isLate));
       } else {
         inFlight[drone]++;
-        new Walk(this, number, false, due, load.end(), randomOf(number), walk -> inFlight[drone]--)
+        new Walk(this, number, false, due, load.end(), randomOf(number), _ -> inFlight[drone]--)
             .begin();
       }
     }

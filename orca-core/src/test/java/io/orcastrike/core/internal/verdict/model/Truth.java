@@ -358,7 +358,7 @@ final class Truth {
       double measured = design.loads().stream().mapToDouble(Load::warmUpEnd).min().orElseThrow();
       NavigableMap<Integer, List<Call>> bySecond = new TreeMap<>();
       calls.forEach(
-          call -> bySecond.computeIfAbsent((int) call.end(), key -> new ArrayList<>()).add(call));
+          call -> bySecond.computeIfAbsent((int) call.end(), _ -> new ArrayList<>()).add(call));
       double end = history.calls().getLast().end();
       double last = (limit.until() == 0 ? end + (isHarsh ? 2 : 0) : limit.until()) - limit.window();
       for (int from = (int) Math.max(measured, limit.from()); from <= last; from++) {
@@ -538,7 +538,7 @@ final class Truth {
 
     private boolean mayHang(List<Call> calls, double since) {
       return allowsAll(calls.getFirst(), it -> it.step().equals(calls.getFirst().name()))
-          || judgedTimes(calls, any -> true).stream().allMatch(it -> it.until() < since + 5 + blur);
+          || judgedTimes(calls, _ -> true).stream().allMatch(it -> it.until() < since + 5 + blur);
     }
 
     private void judge(Load load, Journey journey) {
@@ -617,7 +617,7 @@ final class Truth {
               namesIt
                   .or(it -> it.allowsErrors() || it.scope() == Scope.EACH_REQUEST)
                   .and(it -> !it.isStrict()));
-      for (Period period : judgedTimes(calls, any -> true)) {
+      for (Period period : judgedTimes(calls, _ -> true)) {
         List<Call> judged = only(counted, period::contains);
         if (fail(judged, 0.3, min)) {
           rule(step + " errors", isReplaced ? warning(judged) : Grade.FAILED);

@@ -71,8 +71,8 @@ public final class MethodSize {
     return switch (expression) {
       case Text(String value) -> ofLiteral(value);
       case JsonBlock(String value) -> ofLiteral(value);
-      case Numeral numeral -> CONSTANT;
-      case Name name -> VARIABLE;
+      case Numeral _ -> CONSTANT;
+      case Name _ -> VARIABLE;
       case Concatenation(List<Expression> operands) -> CONSTANT + withArray(operands);
       case Call(Identifier(String name), List<Expression> arguments)
           when FIXED_ARITY.contains(name) ->

@@ -81,7 +81,7 @@ public final class Printer {
               + (remark.isEmpty() ? "" : " " + Escaping.blockComment(remark));
       case Identifier(String name) -> name;
       case Local local ->
-          locals.computeIfAbsent(local, unnamed -> scope.withOrdinal(local.description())).name();
+          locals.computeIfAbsent(local, _ -> scope.withOrdinal(local.description())).name();
       case Symbol symbol -> {
         symbols.add(symbol);
         yield symbol.source();

@@ -200,8 +200,8 @@ public final class CallValues {
       Expression value = string(new Field(name, Field.decode(recorded)), isLogin);
       embedEncoded("", piece.substring(0, at), fields);
       switch (value) {
-        case Text unchanged -> fields.append(recorded);
-        case Concatenation partlyNew -> embedEncoded(name, recorded, fields);
+        case Text _ -> fields.append(recorded);
+        case Concatenation _ -> embedEncoded(name, recorded, fields);
         default -> fields.append(urlEncoded(value));
       }
     }

@@ -175,7 +175,7 @@ final class Mentions {
         String selector = notice + (isField ? field(element, name) : tag(element));
         Source source =
             sources.computeIfAbsent(
-                selector + key, unknown -> attributes(page, selector, key, notice.isEmpty()));
+                selector + key, _ -> attributes(page, selector, key, notice.isEmpty()));
         String value = value(element, key);
         if (isAddress) {
           addAddress(value, source);

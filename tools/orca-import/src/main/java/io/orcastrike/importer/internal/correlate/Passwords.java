@@ -75,7 +75,7 @@ final class Passwords {
     String decoded;
     try {
       decoded = new String(Base64.getDecoder().decode(field.value()), UTF_8);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
     return sent.stream()

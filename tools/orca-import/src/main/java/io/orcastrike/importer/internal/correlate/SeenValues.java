@@ -54,7 +54,7 @@ final class SeenValues {
   Optional<Exchange> source(int call, Field sent) {
     for (; searched < call; searched++) {
       for (Field each : received(exchanges.get(searched))) {
-        seen.computeIfAbsent(each.value(), first -> new HashMap<>()).put(each.name(), searched);
+        seen.computeIfAbsent(each.value(), _ -> new HashMap<>()).put(each.name(), searched);
       }
     }
     return Stream.concat(Stream.of(sent), within(sent.value()).stream())

@@ -70,7 +70,7 @@ final class ValueFinder {
           .filter(Tokens::isGenerated)
           .forEach(attributes::add);
       for (Element input : exchange.page().select("input[type=hidden][name~=^[\\w.:$\\[\\]-]+$]")) {
-        hidden.computeIfAbsent(input.attr("name"), first -> new HashSet<>()).add(input.val());
+        hidden.computeIfAbsent(input.attr("name"), _ -> new HashSet<>()).add(input.val());
       }
     }
   }

@@ -68,7 +68,7 @@ public final class Variables {
 
   /** Returns the field for a secret, creating it if needed. */
   Identifier secret(String name, String value) {
-    return secretsByValue.computeIfAbsent(value, unknown -> scope.numbered(withoutPrefix(name)));
+    return secretsByValue.computeIfAbsent(value, _ -> scope.numbered(withoutPrefix(name)));
   }
 
   boolean isSecret(String value) {
@@ -98,14 +98,14 @@ public final class Variables {
     if (FORMULA.matcher(field.name()).find() || FORMULA.matcher(field.value()).find()) {
       return Optional.empty();
     }
-    return row.computeIfAbsent(field.name(), unknown -> field.value()).equals(field.value())
+    return row.computeIfAbsent(field.name(), _ -> field.value()).equals(field.value())
         ? Optional.of(Symbol.IT.invoke("row", Symbol.USERS).invoke("text", text(field.name())))
         : Optional.empty();
   }
 
   /** Returns the variable for a call's response, creating it if needed. */
   public Local response(int call) {
-    return responses.computeIfAbsent(call, unknown -> local(Names.response(exchanges.get(call))));
+    return responses.computeIfAbsent(call, _ -> local(Names.response(exchanges.get(call))));
   }
 
   /** Tells whether a later call needs the response of this one. */
@@ -122,10 +122,10 @@ public final class Variables {
   public Local declare(int call, Symbol type, String name, Expression value) {
     return locals.computeIfAbsent(
         value,
-        unknown -> {
+        _ -> {
           Local variable = local(name);
           declarationsBefore
-              .computeIfAbsent(call, first -> new ArrayList<>())
+              .computeIfAbsent(call, _ -> new ArrayList<>())
               .add(new Declaration(type, variable, value));
           return variable;
         });

@@ -103,7 +103,7 @@ record CurlOptions(List<Field> all) {
 
   /** Keeps the order across options, and takes a value even if it looks like an option. */
   private static IParameterConsumer collector(String name, boolean hasValue, List<Field> given) {
-    return (rest, option, command) -> given.add(new Field(name, hasValue ? rest.pop() : ""));
+    return (rest, _, _) -> given.add(new Field(name, hasValue ? rest.pop() : ""));
   }
 
   /** Names the option without an attached value, which may be a password. */

@@ -126,7 +126,7 @@ public record Exchange(
   public String body() {
     return switch (content) {
       case Inline inline -> inline.text();
-      case InFile file -> "";
+      case InFile _ -> "";
       case Multipart form -> form.urlEncoded();
     };
   }
@@ -160,7 +160,7 @@ public record Exchange(
     String path = location.startsWith("?") ? finalUri.getRawPath() : "";
     try {
       return Optional.of(finalUri.resolve(parseUri(path + location))).filter(to -> !to.isOpaque());
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
   }
@@ -206,7 +206,7 @@ public record Exchange(
                 inputs.stream()
                     .takeWhile(each -> !each.is("[type=password]"))
                     .filter(each -> each.attr("type").matches("(?i)|text|email|tel"))
-                    .reduce((earlier, later) -> later)
+                    .reduce((_, later) -> later)
                     .stream())
         .map(each -> each.attr("name"))
         .toList();

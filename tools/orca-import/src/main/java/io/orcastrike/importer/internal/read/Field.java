@@ -31,7 +31,7 @@ public record Field(String name, String value) {
   public static String decode(String text) {
     try {
       return URLDecoder.decode(text, UTF_8);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return text;
     }
   }

@@ -196,7 +196,7 @@ public final class Har {
     if (isBase64(content)) {
       try {
         return new String(Base64.getDecoder().decode(text.replaceAll("[\r\n]", "")), UTF_8);
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException _) {
         // Firefox marks some plain texts as Base64.
       }
     }

@@ -53,7 +53,7 @@ public record JsonScalars(String text, List<Scalar> scalars) {
         }
       }
       return Optional.of(new JsonScalars(body, scalars));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }
@@ -76,7 +76,7 @@ public record JsonScalars(String text, List<Scalar> scalars) {
         }
       }
       return Collections.unmodifiableMap(values);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Map.of();
     }
   }

@@ -91,7 +91,7 @@ final class PollFinder {
   private List<Poll.Condition> conditions(Exchange attempt) {
     return parsed.computeIfAbsent(
         attempt,
-        unknown ->
+        _ ->
             Stream.<Poll.Condition>concat(
                     Stream.of(new Poll.HasStatus(attempt.status())),
                     JsonScalars.values(attempt.responseBody()).entrySet().stream()

@@ -107,7 +107,7 @@ public record Visit(
       chain.add(each);
       each.location()
           .map(to -> to.toString().replaceFirst("#.*", ""))
-          .ifPresent(to -> redirected.computeIfAbsent(to, first -> new ArrayDeque<>()).push(chain));
+          .ifPresent(to -> redirected.computeIfAbsent(to, _ -> new ArrayDeque<>()).push(chain));
     }
     return chains;
   }

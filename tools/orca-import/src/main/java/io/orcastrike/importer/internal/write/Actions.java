@@ -67,7 +67,7 @@ final class Actions {
     }
     String address =
         call.method() + " " + call.origin() + call.uri().getRawPath().replaceAll(";[^/]*", "");
-    List<Input> inputs = writesByAddress.computeIfAbsent(address, first -> new ArrayList<>());
+    List<Input> inputs = writesByAddress.computeIfAbsent(address, _ -> new ArrayList<>());
     Input input = new Input(call.query(), call.content());
     if (!inputs.contains(input)) {
       inputs.add(input);
@@ -85,7 +85,7 @@ final class Actions {
     boolean hasOtherMethod = !owners.getOrDefault(action, route).method().equals(route.method());
     String base = hasOtherMethod ? "%s (%s)".formatted(action, route.method()) : action;
     String name = base;
-    for (int n = 2; !owners.computeIfAbsent(name, free -> route).equals(route); n++) {
+    for (int n = 2; !owners.computeIfAbsent(name, _ -> route).equals(route); n++) {
       name = base + " " + n;
     }
     return name;

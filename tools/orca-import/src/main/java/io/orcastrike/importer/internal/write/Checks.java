@@ -140,7 +140,7 @@ final class Checks {
     JsonNode root;
     try {
       root = JSON.readTree(body);
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException _) {
       return List.of();
     }
     List<Expression> checks = new ArrayList<>();

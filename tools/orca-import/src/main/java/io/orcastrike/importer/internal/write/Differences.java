@@ -47,7 +47,7 @@ final class Differences {
 
   private static Stream<String> files(RecordedBody body) {
     return switch (body) {
-      case Inline inline -> Stream.empty();
+      case Inline _ -> Stream.empty();
       case InFile file -> Stream.of(file.path());
       case Multipart form -> form.parts().stream().flatMap(part -> files(part.content()));
     };
