@@ -127,7 +127,7 @@ class SecretNamesTest {
         "x-",
         "-H a: ",
         "number=",
-        "auth=http://a/",
+        "&auth=http://a/",
         "\"value\":\"",
         "\"type\":\"a\",\"value\":1,",
         "pin': rejected value "
