@@ -40,9 +40,9 @@ final class FieldSyntax {
   /**
    * A value as it is written.
    *
-   * @param followsScheme whether a scheme such as Bearer comes before it
+   * @param isBearer whether that scheme comes before it
    */
-  record Value(String text, int start, boolean followsScheme) {
+  record Value(String text, int start, boolean isBearer) {
     int end() {
       return start + text.length();
     }
@@ -123,6 +123,9 @@ final class FieldSyntax {
     text.skip("<![CDATA[");
     int start = text.at();
     text.skipAllBut("<");
+    if (text.isAtEnd() && whole.move(text.at() - tag) && !whole.isAtEnd()) {
+      return null; // masking a part of a long JWT would keep its rest from being recognised
+    }
     String value = text.since(start).stripTrailing();
     value = value.endsWith("]]>") ? value.substring(0, value.length() - 3).stripTrailing() : value;
     return value.isEmpty() ? null : new Value(value, start, false);
@@ -262,6 +265,7 @@ final class FieldSyntax {
   /** Returns what was read since a start. A scheme with nothing after it is itself the value. */
   private static @Nullable Value value(TextCursor text, int scheme, int start) {
     int from = text.at() > start ? start : scheme;
-    return text.at() == from ? null : new Value(text.since(from), from, from > scheme);
+    boolean isBearer = from > scheme && text.since(scheme).startsWith("Bearer ");
+    return text.at() == from ? null : new Value(text.since(from), from, isBearer);
   }
 }

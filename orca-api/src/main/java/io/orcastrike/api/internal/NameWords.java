@@ -57,8 +57,16 @@ record NameWords(String letters, List<Integer> starts) {
     return letters.endsWith(ending) ? upTo(letters.length() - ending.length()) : this;
   }
 
-  /** Returns the name up to an index of its letters. */
-  NameWords upTo(int end) {
+  /** Returns the name without the digits at its end. */
+  NameWords withoutNumber() {
+    int end = letters.length();
+    while (end > 0 && Character.isDigit(letters.charAt(end - 1))) {
+      end--;
+    }
+    return upTo(end);
+  }
+
+  private NameWords upTo(int end) {
     return new NameWords(letters.substring(0, end), starts);
   }
 }

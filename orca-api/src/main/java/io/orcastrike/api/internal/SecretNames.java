@@ -8,7 +8,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +19,7 @@ public final class SecretNames {
   // Names are written as NameWords has them. Those of "whole words" must not end another word.
   private static final List<String> PASSWORDS =
       words("password passwort passwd passwt passphrase passcode");
-  private static final List<String> WHOLE_WORDS_FOR_PASSWORDS = words("pass pw pin");
+  private static final List<String> WHOLE_WORDS_FOR_PASSWORDS = words("pw pin");
   private static final List<String> KEYS =
       words(
           """
@@ -39,11 +38,17 @@ public final class SecretNames {
   private static final List<String> WHOLE_WORDS_FOR_CARDS_AND_CODES =
       words("ccnumber ccnum ccno csc otp totp hotp");
 
-  /** What may follow a secret's name, up to three times, besides a number and "confirm…". */
+  /** What may follow a secret's name, up to three times, besides a number. */
   private static final List<String> QUALIFIERS =
-      words("key value code repeat again admin dev test qa staging prod production");
+      words(
+          """
+          key value code confirm confirmation repeat again admin dev test qa staging prod production
+          """);
 
   private static final int MAX_QUALIFIERS = 3;
+
+  /** The end of a name such as {@code pin_confirmation_field}. */
+  private static final Pattern CONFIRMATION = Pattern.compile("(?i)[_. -]?confirm\\w*+]?$");
 
   /** The last words of names that say something about a secret, such as {@code passwordLength}. */
   private static final List<String> FACTS =
@@ -68,7 +73,10 @@ public final class SecretNames {
 
   /** A URL without a login, and without anything encoded that could hide one. */
   private static final Pattern PLAIN_URL =
-      Pattern.compile("https?://[\\w.:/~\\[\\]-]++(?:\\?[\\w.=&-]*+)?");
+      Pattern.compile("https?://[\\w.:/~\\[\\]-]++(?:\\?[\\w.:/=&-]*+)?");
+
+  /** A value in such a URL that may be a key or a signature, whatever its name is. */
+  private static final Pattern MAYBE_GENERATED = Pattern.compile("(?=.*\\d).{8,}|.{25,}");
 
   /** A value that is a switch or a file, as in {@code useToken=true}. */
   private static final Pattern SETTING =
@@ -103,29 +111,28 @@ public final class SecretNames {
   }
 
   /** Returns a name, and what is left of it without each of the qualifiers at its end. */
-  private static Stream<NameWords> stems(NameWords name) {
-    return withoutQualifiers(name.without("]"), MAX_QUALIFIERS);
+  private static Stream<NameWords> stems(String name) {
+    String end = end(name);
+    return Stream.of(end, CONFIRMATION.matcher(end).replaceFirst(""))
+        .distinct()
+        .flatMap(it -> withoutQualifiers(NameWords.of(it).without("]"), MAX_QUALIFIERS));
   }
 
   private static Stream<NameWords> withoutQualifiers(NameWords name, int most) {
-    String letters = name.letters();
-    int number = letters.length();
-    while (number > 0 && Character.isDigit(letters.charAt(number - 1))) {
-      number--;
-    }
     Stream<NameWords> shorter =
-        Stream.concat(
-                QUALIFIERS.stream().map(name::without),
-                IntStream.of(number, letters.lastIndexOf("confirm"))
-                    .filter(end -> end >= 0)
-                    .mapToObj(name::upTo))
-            .filter(it -> most > 0 && it.letters().length() < letters.length());
+        Stream.concat(QUALIFIERS.stream().map(name::without), Stream.of(name.withoutNumber()))
+            .filter(it -> most > 0 && it.letters().length() < name.letters().length());
     return Stream.concat(Stream.of(name), shorter.flatMap(it -> withoutQualifiers(it, most - 1)));
+  }
+
+  /** Returns as much of a name as is examined, since a server may send one of any length. */
+  private static String end(String name) {
+    return name.substring(Math.max(0, name.length() - MAX_NAME_LENGTH));
   }
 
   /** Tells whether a name is that of any kind of secret. */
   public static boolean isSecret(String name) {
-    String end = name.substring(Math.max(0, name.length() - MAX_NAME_LENGTH));
+    String end = end(name);
     Boolean answer = ANSWERS.get(end);
     if (answer == null) {
       answer = isPassword(end) || isKey(end) || isCardOrCode(end);
@@ -153,8 +160,7 @@ public final class SecretNames {
 
   private static boolean isAnyKey(String name) {
     List<String> keys = List.of("key", "keys");
-    return stems(NameWords.of(name))
-        .anyMatch(it -> it.endsWithWord(keys) && !keys.contains(it.letters()));
+    return stems(name).anyMatch(it -> it.endsWithWord(keys) && !keys.contains(it.letters()));
   }
 
   private static boolean isScheme(String value) {
@@ -168,28 +174,38 @@ public final class SecretNames {
         && Stream.of(value.split("[?&]", -1))
             .skip(1)
             .map(field -> field.split("=", -1))
-            .noneMatch(it -> it.length > 2 || Tokens.isName(it[0]) || isAnyKey(it[0]));
+            .noneMatch(SecretNames::mayBeSecret);
+  }
+
+  /** Takes the parts of a query's field: its name, and its value if it has one. */
+  private static boolean mayBeSecret(String[] field) {
+    return field.length > 2
+        || Tokens.isName(field[0])
+        || isAnyKey(field[0])
+        || MAYBE_GENERATED.matcher(field[field.length - 1]).matches();
   }
 
   /** Tells whether a name is that of a password or a PIN. */
   public static boolean isPassword(String name) {
-    NameWords words = NameWords.of(name);
-    boolean hasPwd = name.toLowerCase(Locale.ROOT).contains("pwd"); // in one word, unlike "pw days"
-    return (hasPwd
-            || words.contains(PASSWORDS)
-            || stems(words).anyMatch(SecretNames::isShortPassword))
-        && !isDescription(name);
+    String lower = name.toLowerCase(Locale.ROOT);
+    boolean isPassword =
+        lower.contains("pwd") // in one word, unlike "pw days"
+            || NameWords.of(name).contains(PASSWORDS)
+            || stems(name).anyMatch(it -> isShortPassword(it, lower));
+    return isPassword && !isDescription(name);
   }
 
-  private static boolean isShortPassword(NameWords name) {
-    return name.endsWithWord(WHOLE_WORDS_FOR_PASSWORDS)
-        || (name.endsWith(List.of("pass")) && !name.endsWith(List.of("bypass", "compass")));
+  private static boolean isShortPassword(NameWords stem, String written) {
+    List<String> otherWords = Stream.of("bypass", "compass").filter(written::contains).toList();
+    return stem.endsWithWord(WHOLE_WORDS_FOR_PASSWORDS)
+        || (stem.endsWith(List.of("pass")) && !stem.endsWith(otherWords));
   }
 
   /** Tells whether a name is that of a key, a token or a session. */
   public static boolean isKey(String name) {
-    boolean isHeader = name.regionMatches(true, 0, "x-", 0, 2);
-    return stems(NameWords.of(name))
+    String lower = name.toLowerCase(Locale.ROOT);
+    boolean isHeader = lower.startsWith("x-") && lower.contains("-key");
+    return stems(name)
             .anyMatch(
                 it ->
                     it.endsWith(KEYS)
@@ -200,7 +216,7 @@ public final class SecretNames {
 
   /** Tells whether a name is that of a card's number or security code, or of a one-time code. */
   public static boolean isCardOrCode(String name) {
-    return stems(NameWords.of(name))
+    return stems(name)
             .anyMatch(
                 it ->
                     it.endsWith(CARDS_AND_CODES)
@@ -233,7 +249,7 @@ public final class SecretNames {
         || words.endsWithWord(TIMES)
         || words.endsWithWord(FACTS)
         || FACTS.stream().anyMatch(fact -> words.letters().endsWith("password" + fact))
-        || EXPIRY.matcher(name).find();
+        || EXPIRY.matcher(end(name)).find();
   }
 
   /**

@@ -32,7 +32,7 @@ final class ServerMessages {
     String text = value.text();
     return SENTENCE.matcher(text).find()
         || COUNT.matcher(text).matches()
-        || (mayBeWord && !value.followsScheme() && isWord(text));
+        || (mayBeWord && !value.isBearer() && isWord(text));
   }
 
   private static boolean isWord(String text) {

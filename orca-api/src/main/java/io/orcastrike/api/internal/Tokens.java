@@ -144,7 +144,7 @@ public final class Tokens {
     return masked.contains("@") ? LOGIN.matcher(masked).replaceAll("://" + MASK + "@") : masked;
   }
 
-  /** A password or a code is hidden however short it is. */
+  /** A name such as {@code passwordToken} may hold a password, which is hidden however short. */
   private static boolean isOnlyToken(String name) {
     return endsInToken(name) && !SecretNames.isPassword(name);
   }

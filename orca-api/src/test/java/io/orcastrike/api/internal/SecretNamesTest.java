@@ -34,7 +34,7 @@ class SecretNamesTest {
         wrongPasswordShare passwordResetRate tokenUrl token_type pageToken secretName apiKeyHeader
         key cacheKey partition-key Idempotency-Key passRate passengers bypass compass spin pinned
         author oauth authUrl sessions cardType cards japan footprint statusCode zipCode tokenProduct
-        passwordChangedAt password_updated_at forgotPassword
+        passwordChangedAt password_updated_at forgotPassword otp-confirm-delay byPass X-CacheKey
         """;
 
     assertThat(names.split("\\s+")).noneMatch(SecretNames::isSecret);
@@ -61,6 +61,8 @@ class SecretNamesTest {
     "auth, https://sso.example/#access_token=a, true",
     "auth, https://sso.example/?next=%2F%3Ftoken%3Da, true",
     "auth, https://sso.example/eyJh.e30.x, true",
+    "auth, https://sso.example/?redirect_uri=http://localhost/cb, false",
+    "auth, https://sso.example/?sv=2020&sig=a1B2c3D4e5, true",
     "basicAuth, https://sso.example, true",
     "token, https://hooks.example/T0/B0, true",
     "pincode, 560001, false",

@@ -133,6 +133,7 @@ class TokensTest {
         "{\"number\":\"4000056655665557\",\"orderId\":4000056655665556,\"card\":\"visa-1\"}",
         "on field 'password': rejected value [null]; codes [NotNull]",
         "cannot read keyJson",
+        "{\"authorization\":\"Token expired\"}",
         "Unexpected token: '<'; no courier for pincode=560001",
         "GET /items?pageToken={page}"
       })
@@ -169,6 +170,18 @@ class TokensTest {
   void masksAnAttributeWhateverTextFollowsItsElement() {
     assertThat(mask("<input name=password value='a1b2'>Your password"))
         .isEqualTo("<input name=password value='***'>Your password");
+  }
+
+  @Test
+  void masksAllOfALongJwtInXml() {
+    assertThat(mask("<token>eyJh." + "a".repeat(9_000) + ".c2ln</token>"))
+        .isEqualTo("<token>***</token>");
+  }
+
+  @Test
+  @Timeout(30)
+  void readsALongNameOfAShortTokenOnce() {
+    assertThat(mask("expir_".repeat(200_000) + ".pwd-token=x")).endsWith("token=***");
   }
 
   @Test
