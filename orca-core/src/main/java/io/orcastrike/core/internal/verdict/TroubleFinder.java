@@ -203,8 +203,18 @@ final class TroubleFinder {
 
   private TroubleWatch watch(Threshold limit, Selector of, Supplier<MetricReader> reader) {
     return watches.computeIfAbsent(
-        List.of(limit, of),
-        _ -> new TroubleWatch(new Criterion(limit, of, reader.get()), firstStart));
+        List.of(limit, of), _ -> newWatch(new Criterion(limit, of, reader.get())));
+  }
+
+  /** A limit on an excused period is one on that much time, whatever was usual before it. */
+  private TroubleWatch newWatch(Criterion criterion) {
+    Optional<Metric> recovery = criterion.threshold().during().map(Metric::recovery);
+    return plan.thresholds().stream()
+        .filter(each -> recovery.equals(Optional.of(each.metric())))
+        .findFirst()
+        .map(each -> Math.toIntExact(Inspection.limit(each).toSeconds()))
+        .map(period -> new TroubleWatch(criterion, criterion.windowSeconds().orElse(period), 0))
+        .orElseGet(() -> new TroubleWatch(criterion, TroubleWatch.WINDOW, firstStart));
   }
 
   private static Selector request(Optional<String> scenario, String name) {

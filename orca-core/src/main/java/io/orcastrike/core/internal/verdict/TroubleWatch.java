@@ -36,14 +36,19 @@ final class TroubleWatch {
   private double failingCases;
   private boolean hadGoodCase;
 
-  /** Takes the second of the first disruption, until which the service is undisturbed. */
-  TroubleWatch(Criterion criterion, int firstStart) {
+  /**
+   * Creates a watch.
+   *
+   * @param seconds of its window
+   * @param firstStart the second until which it learns the usual bad cases
+   */
+  TroubleWatch(Criterion criterion, int seconds, int firstStart) {
     this.criterion = criterion;
     this.isTotal = Inspection.isTotal(criterion.threshold().metric().kind());
     this.length =
         criterion.isCountPerWindow()
-            ? Math.min(WINDOW, criterion.windowSeconds().orElseThrow())
-            : WINDOW;
+            ? Math.min(seconds, criterion.windowSeconds().orElseThrow())
+            : seconds;
     this.firstStart = firstStart;
   }
 

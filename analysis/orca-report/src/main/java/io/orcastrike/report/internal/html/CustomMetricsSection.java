@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.html;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.table.CheckCount;
 import io.orcastrike.report.internal.table.RunTables;
@@ -19,6 +20,14 @@ final class CustomMetricsSection {
           "checks-table",
           "Checks",
           RunTables.checks(CheckCount.of(report), MAX_ROWS, "more"));
+      long excused = CheckCount.excused(report).stream().mapToLong(CheckCount::failed).sum();
+      if (excused > 0) {
+        html.element(
+            "p",
+            "Not counted: %s in excused periods.".formatted(Formats.plural(excused, "failure")),
+            "class",
+            "quiet");
+      }
       html.end();
     }
   }

@@ -7,9 +7,11 @@ import io.orcastrike.fixtures.Disrupted;
 import io.orcastrike.report.internal.chart.ChartTimeline.Mark;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.report.internal.table.StepRow;
+import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.DisruptionResult.State;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.testkit.SampleReports;
 import java.time.Duration;
 import java.util.List;
@@ -52,6 +54,18 @@ class DisruptionReportTest {
           .contains("\"x\"")
           .noneMatch(label -> label.startsWith("recovered"));
     }
+  }
+
+  @Test
+  void saysThatTheTableOfChecksLeavesOutExcusedFailures() {
+    List<CheckResult> checks = List.of(new CheckResult("buy", "paid", 80, 120, 0));
+    RunReport report = RunReportData.toBuilder(PLAIN).checks(checks).build();
+    HtmlWriter html = new HtmlWriter();
+
+    CustomMetricsSection.writeChecks(
+        html, Disrupted.run(report, Disrupted.by("x").excusedChecks(checks)));
+
+    assertThat(html.toString()).contains("Not counted: 120 failures in excused periods.");
   }
 
   @Test

@@ -57,6 +57,24 @@ class DuringTest extends Cases {
     assertThat(failed(assertVerdict(3, verdict))).allMatch(it -> it.kind() == Kind.RECOVERY);
   }
 
+  @ParameterizedTest
+  @CsvSource({"4, PASSED", "14, FAILED"})
+  void judgesSlowRequestsThatOutlastItAsAShareOfThePeriod(int slow, Verdict verdict)
+      throws Exception {
+    deploy(it -> call(it, "pay", it.number() >= 289 - slow && it.number() < 289 ? 3_000 : 10))
+        .threshold(p95().below(ofSeconds(1)).during("deploy"));
+
+    assertVerdict(3, verdict);
+  }
+
+  @Case
+  void aFailureBeforeThePeriodDoesNotExcuseOneThatOutlastsIt(int drones) throws Exception {
+    deploy(it -> call(it, "pay", it.number() == 250 ? 10_000 : 10, it.number() % 200 == 50))
+        .threshold(NO_ERRORS);
+
+    assertFails(drones, Kind.RECOVERY);
+  }
+
   @Case
   void doesNotDefineTheRecoveryWithinThePeriod(int drones) throws Exception {
     deploy(it -> call(it, "pay", now() >= 29 && now() < 29.5 ? 400 : 10))
