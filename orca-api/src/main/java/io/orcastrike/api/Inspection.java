@@ -1,5 +1,7 @@
 package io.orcastrike.api;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +17,35 @@ import java.util.function.UnaryOperator;
 public final class Inspection {
   private Inspection() {}
 
+  /** Returns all that a plan consists of. */
+  public static Parts parts(Plan plan) {
+    return plan.parts();
+  }
+
+  /**
+   * Returns a plan without applying the rules for plans, which may be stricter than when the parts
+   * were recorded.
+   */
+  public static Plan plan(Parts parts) {
+    return new Plan(parts);
+  }
+
+  /** Returns the rules that a {@linkplain #plan plan made from parts} breaks, as sentences. */
+  public static List<String> mistakes(Plan plan) {
+    Mistakes mistakes = new Mistakes(new ArrayList<>(), "");
+    PlanRules.check(plan, mistakes);
+    return List.copyOf(mistakes.found());
+  }
+
+  /**
+   * Applies the rules for plans.
+   *
+   * @throws InvalidPlanException if the plan has {@link #mistakes}
+   */
+  public static void check(Plan plan) {
+    PlanRules.checked(plan, List.of());
+  }
+
   /** Returns the workloads, in the order they were added; at least one. */
   public static List<Workload> workloads(Plan plan) {
     return plan.workloads();
@@ -22,7 +53,7 @@ public final class Inspection {
 
   /** Returns how the ledgers are verified, in the order they were added. */
   public static List<Verification> verifications(Plan plan) {
-    return plan.verifications();
+    return plan.parts().verifications();
   }
 
   /** Returns the ledgers' names, in the same order. */
@@ -32,12 +63,12 @@ public final class Inspection {
 
   /** Returns the final checks, in the order they were added. */
   public static List<NamedCheck> finalChecks(Plan plan) {
-    return plan.finalChecks();
+    return plan.parts().finalChecks();
   }
 
   /** Returns the disruptions, the earliest first. */
   public static List<PlannedDisruption> disruptions(Plan plan) {
-    return plan.disruptions();
+    return plan.parts().disruptions();
   }
 
   /** Returns the threshold on the recovery from one of a plan's disruptions. */
@@ -117,6 +148,28 @@ public final class Inspection {
     return kind.has(Threshold.Trait.WINDOWS)
         && !(isTotal(kind) && threshold.comparison().isMinimum())
         && threshold.during().isEmpty();
+  }
+
+  /** All that a plan consists of, in the order it was added. Disruptions are sorted by start. */
+  @Experimental
+  public record Parts(
+      String name,
+      List<Target> targets,
+      List<Workload> workloads,
+      List<Threshold> thresholds,
+      List<Verification> verifications,
+      List<NamedCheck> finalChecks,
+      List<PlannedDisruption> disruptions) {
+    /** Copies the lists. */
+    public Parts {
+      targets = List.copyOf(targets);
+      workloads = List.copyOf(workloads);
+      thresholds = List.copyOf(thresholds);
+      verifications = List.copyOf(verifications);
+      finalChecks = List.copyOf(finalChecks);
+      disruptions =
+          disruptions.stream().sorted(Comparator.comparing(PlannedDisruption::start)).toList();
+    }
   }
 
   /**

@@ -16,26 +16,10 @@ import java.util.Optional;
  * <p>Immutable.
  */
 public final class Plan {
-  private final String name;
-  private final List<Target> targets;
-  private final List<Workload> workloads;
-  private final List<Threshold> thresholds;
+  private final Inspection.Parts parts;
 
-  private final List<Verification> verifications;
-  private final List<NamedCheck> finalChecks;
-  private final List<PlannedDisruption> disruptions;
-
-  private Plan(Builder builder) {
-    this.name = builder.name;
-    this.targets = List.copyOf(builder.targets);
-    this.workloads = List.copyOf(builder.workloads);
-    this.thresholds = List.copyOf(builder.thresholds);
-    this.verifications = List.copyOf(builder.verifications);
-    this.finalChecks = List.copyOf(builder.finalChecks);
-    this.disruptions =
-        builder.disruptions.stream()
-            .sorted(Comparator.comparing(PlannedDisruption::start))
-            .toList();
+  Plan(Inspection.Parts parts) {
+    this.parts = parts;
   }
 
   /** Begins a plan. */
@@ -45,43 +29,35 @@ public final class Plan {
 
   /** Returns the plan's name. */
   public String name() {
-    return name;
+    return parts.name();
   }
 
   /** Returns the declared targets in the order they were added; may be empty. */
   public List<Target> targets() {
-    return targets;
-  }
-
-  List<Workload> workloads() {
-    return workloads;
+    return parts.targets();
   }
 
   /** Returns the thresholds, in the order they were added. */
   public List<Threshold> thresholds() {
-    return thresholds;
+    return parts.thresholds();
   }
 
-  List<Verification> verifications() {
-    return verifications;
+  Inspection.Parts parts() {
+    return parts;
+  }
+
+  List<Workload> workloads() {
+    return parts.workloads();
   }
 
   List<String> ledgers() {
-    return verifications.stream().map(each -> each.ledger().name()).toList();
-  }
-
-  List<NamedCheck> finalChecks() {
-    return finalChecks;
-  }
-
-  List<PlannedDisruption> disruptions() {
-    return disruptions;
+    return parts.verifications().stream().map(each -> each.ledger().name()).toList();
   }
 
   /** Returns the thresholds on the recovery from a disruption; a valid plan has one. */
   List<Threshold> recoveries(PlannedDisruption disruption) {
     Metric recovery = Metric.recovery(disruption.name());
-    return thresholds.stream().filter(each -> each.metric().equals(recovery)).toList();
+    return thresholds().stream().filter(each -> each.metric().equals(recovery)).toList();
   }
 
   /**
@@ -89,7 +65,7 @@ public final class Plan {
    * maximum duration. Grace periods are not included.
    */
   public Duration duration() {
-    return workloads.stream().map(this::end).max(Comparator.naturalOrder()).orElse(Duration.ZERO);
+    return workloads().stream().map(this::end).max(Comparator.naturalOrder()).orElse(Duration.ZERO);
   }
 
   private Duration end(Workload workload) {
@@ -110,7 +86,7 @@ public final class Plan {
   }
 
   private Optional<Workload> workload(String named) {
-    return workloads.stream().filter(each -> named.equals(each.name())).findFirst();
+    return workloads().stream().filter(each -> named.equals(each.name())).findFirst();
   }
 
   /**
@@ -305,13 +281,10 @@ public final class Plan {
      */
     @CheckReturnValue
     public Plan build() {
-      Plan plan = new Plan(this);
-      List<String> mistakes = new ArrayList<>(orderErrors);
-      PlanRules.check(plan, new Mistakes(mistakes, ""));
-      if (!mistakes.isEmpty()) {
-        throw new InvalidPlanException(name, mistakes);
-      }
-      return plan;
+      Inspection.Parts parts =
+          new Inspection.Parts(
+              name, targets, workloads, thresholds, verifications, finalChecks, disruptions);
+      return PlanRules.checked(new Plan(parts), orderErrors);
     }
 
     private Builder replaceMix(List<WeightedScenario> mix) {

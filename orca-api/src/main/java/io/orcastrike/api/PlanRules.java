@@ -1,5 +1,6 @@
 package io.orcastrike.api;
 
+import java.util.ArrayList;
 import io.orcastrike.api.internal.Formats;
 import java.time.Duration;
 import java.util.HashMap;
@@ -25,6 +26,16 @@ final class PlanRules {
   private static final Duration AFTER_DISRUPTION = Duration.ofSeconds(10);
 
   private PlanRules() {}
+
+  /** Returns the plan, unless it has mistakes or some were found earlier. */
+  static Plan checked(Plan plan, List<String> earlier) {
+    List<String> mistakes = new ArrayList<>(earlier);
+    check(plan, new Mistakes(mistakes, ""));
+    if (!mistakes.isEmpty()) {
+      throw new InvalidPlanException(plan.name(), mistakes);
+    }
+    return plan;
+  }
 
   static void check(Plan plan, Mistakes mistakes) {
     mistakes.checkName("plan", plan.name());
@@ -75,9 +86,9 @@ final class PlanRules {
   }
 
   private static void checkVerification(Plan plan, Mistakes mistakes) {
-    mistakes.checkRange("number of ledgers", plan.verifications().size(), 0, MAX_LEDGERS, "");
+    mistakes.checkRange("number of ledgers", plan.parts().verifications().size(), 0, MAX_LEDGERS, "");
     Set<String> ledgers = new HashSet<>();
-    for (Inspection.Verification verification : plan.verifications()) {
+    for (Inspection.Verification verification : plan.parts().verifications()) {
       String name = verification.ledger().name();
       mistakes.checkName("ledger", name);
       mistakes.rule(ledgers.add(name), "duplicate ledger name \"%s\"".formatted(name));
@@ -85,7 +96,7 @@ final class PlanRules {
       checkTime("settling time", verification.ledger().settlingTime(), mistakes.at("ledger", name));
     }
     Set<String> checks = new HashSet<>();
-    for (Inspection.NamedCheck check : plan.finalChecks()) {
+    for (Inspection.NamedCheck check : plan.parts().finalChecks()) {
       mistakes.checkName("final check", check.name());
       mistakes.rule(
           checks.add(check.name()), "duplicate final check name \"%s\"".formatted(check.name()));
@@ -95,7 +106,7 @@ final class PlanRules {
   private static void checkDisruptions(Plan plan, Mistakes mistakes) {
     Set<String> names = new HashSet<>();
     Duration excusedUntil = Duration.ZERO;
-    for (Inspection.PlannedDisruption disruption : plan.disruptions()) {
+    for (Inspection.PlannedDisruption disruption : plan.parts().disruptions()) {
       String name = disruption.name();
       Duration start = disruption.start();
       mistakes.checkName("disruption", name);

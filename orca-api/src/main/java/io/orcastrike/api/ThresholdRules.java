@@ -34,7 +34,7 @@ record ThresholdRules(Threshold threshold, Plan plan, Mistakes mistakes) {
   }
 
   private void checkDisruption(String name) {
-    List<String> known = plan.disruptions().stream().map(PlannedDisruption::name).toList();
+    List<String> known = plan.parts().disruptions().stream().map(PlannedDisruption::name).toList();
     mistakes.rule(
         known.contains(name), "unknown disruption \"%s\"; the plan has %s".formatted(name, known));
   }

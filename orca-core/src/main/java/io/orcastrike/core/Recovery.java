@@ -112,7 +112,10 @@ public final class Recovery {
                 "the test has changed since the run (%s), so the planned load and the thresholds are those that it has now"
                     .formatted(BundleLock.differences(found, settings.lock())));
       }
-      test = TestLifecycle.load(found, settings, secrets);
+      test =
+          recorded.isPresent()
+              ? TestLifecycle.loadRecorded(found, settings)
+              : TestLifecycle.load(found, settings, secrets);
     }
     try {
       return recovery.report(test, warning, Clock.system());

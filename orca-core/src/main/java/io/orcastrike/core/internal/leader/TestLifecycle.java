@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.leader;
 
+import java.util.function.BiFunction;
 import io.orcastrike.api.FinishedRun;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
@@ -53,7 +54,10 @@ public final class TestLifecycle {
   private @Nullable Thread setUpThread;
 
   private TestLifecycle(
-      LoadedBundle loaded, RunSettings settings, Function<String, Optional<String>> secrets) {
+      LoadedBundle loaded,
+      RunSettings settings,
+      Function<String, Optional<String>> secrets,
+      BiFunction<Plan, ClassLoader, RunPlan> overridden) {
     this.loaded = loaded;
     this.settings = settings;
     this.parameters = Parameters.of(settings.parameters(), secrets);
@@ -61,7 +65,7 @@ public final class TestLifecycle {
     ClassLoader tests = loaded.classLoader();
     record Plans(Plan declared, RunPlan overridden) {}
     Function<Plan, Plans> override =
-        given -> new Plans(given, forRun(RunPlan.of(given, settings.overrides(), tests)));
+        given -> new Plans(given, forRun(overridden.apply(given, tests)));
     Plans plans = Planning.plan(loaded, parameters, override);
     this.declared = plans.declared();
     this.plan = plans.overridden();
@@ -74,9 +78,29 @@ public final class TestLifecycle {
   public static TestLifecycle load(
       TestBundle found, RunSettings settings, Function<String, Optional<String>> secrets)
       throws TestNotFoundException {
+    return load(
+        found, settings, secrets, (plan, tests) -> RunPlan.of(plan, settings.overrides(), tests));
+  }
+
+  /** Loads a test whose plan is that of a journal, and so need not keep today's rules for plans. */
+  public static TestLifecycle loadRecorded(TestBundle found, RunSettings settings)
+      throws TestNotFoundException {
+    return load(
+        found,
+        settings,
+        _ -> Optional.empty(),
+        (plan, tests) -> RunPlan.of(plan, settings.overrides(), tests, SetUpRows.assumed(plan)));
+  }
+
+  private static TestLifecycle load(
+      TestBundle found,
+      RunSettings settings,
+      Function<String, Optional<String>> secrets,
+      BiFunction<Plan, ClassLoader, RunPlan> overridden)
+      throws TestNotFoundException {
     LoadedBundle loaded = found.open();
     try {
-      return new TestLifecycle(loaded, settings, secrets);
+      return new TestLifecycle(loaded, settings, secrets, overridden);
     } catch (RuntimeException | Error e) {
       loaded.close();
       throw e;

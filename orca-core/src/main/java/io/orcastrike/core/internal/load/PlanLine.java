@@ -1,5 +1,8 @@
 package io.orcastrike.core.internal.load;
 
+import java.lang.reflect.RecordComponent;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import static java.util.stream.Collectors.joining;
 
 import java.time.Duration;
@@ -12,21 +15,24 @@ import java.util.Optional;
  * <p>Immutable.
  *
  * @param text names the part to people; any release may reword it
- * @param values what is compared, in a form that all releases keep
+ * @param values what is compared, in a form that changes only with the protocol's version
  */
 public record PlanLine(String text, String values) {
   /**
    * Creates a line.
    *
-   * @param values strings, numbers, booleans, constants, durations, and lists or optionals of these
+   * @param values strings, numbers, booleans, constants, durations, and lists, optionals or records of these
    */
   public static PlanLine of(String text, Object... values) {
     return new PlanLine(text, encode(List.of(values)));
   }
 
-  /** Accepts none of Orca's objects, since their {@code toString} is wording. */
-  private static String encode(Object value) {
+  /** Calls no {@code toString} of Orca's objects, since that is wording. */
+  private static String encode(@Nullable Object value) {
     return switch (value) {
+      case null -> "";
+      case Record record ->
+          encode(Stream.of(record.getClass().getRecordComponents()).map(it -> read(it, record)).toList());
       case String string -> string.length() + ":" + string;
       case Number number -> number.toString();
       case Boolean flag -> flag.toString();
@@ -36,5 +42,13 @@ public record PlanLine(String text, String values) {
       case List<?> list -> list.stream().map(PlanLine::encode).collect(joining(",", "[", "]"));
       default -> throw new IllegalArgumentException("not a plain value: " + value.getClass());
     };
+  }
+
+  private static @Nullable Object read(RecordComponent component, Record record) {
+    try {
+      return component.getAccessor().invoke(record);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("cannot read " + component, e);
+    }
   }
 }

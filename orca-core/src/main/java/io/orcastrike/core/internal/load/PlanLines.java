@@ -20,10 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/**
- * Lists the values of a plan. Leaders and drones of different releases compare them, so a new
- * setting adds a value only to the plans that use it.
- */
+/** Lists the values of a plan that leaders and drones compare. */
 final class PlanLines {
   private static final int SAMPLED_DUE_TIMES = 16;
 
@@ -44,7 +41,9 @@ final class PlanLines {
       }
       addDueTimes(lines, schedule);
     }
-    thresholds.forEach(threshold -> lines.add(threshold(threshold)));
+    for (Threshold threshold : thresholds) {
+      lines.add(PlanLine.of("threshold " + threshold, "threshold", EncodedThreshold.of(threshold)));
+    }
     for (Inspection.Verification each : Inspection.verifications(plan)) {
       Ledger ledger = each.ledger();
       lines.add(
@@ -58,50 +57,13 @@ final class PlanLines {
 
   private static PlanLine load(Schedule schedule) {
     Workload workload = schedule.workload();
-    LoadProfile profile = schedule.profile();
     return PlanLine.of(
         "load " + workload.name() + ": " + LoadDescription.of(schedule),
         "load",
         workload.name(),
         workload.after(),
         workload.delay(),
-        values(profile),
-        profile.bounds().maxDuration(),
-        profile.bounds().grace(),
-        profile.bounds().warmUp());
-  }
-
-  private static List<?> values(LoadProfile profile) {
-    return switch (profile) {
-      case ArrivalRate rate ->
-          List.of(
-              "arrivals",
-              rate.start().perSecond(),
-              values(rate.stages()),
-              rate.spacing(),
-              rate.maxInFlight(),
-              rate.whenFull());
-      case Iterations iterations ->
-          List.of(
-              "iterations",
-              iterations.total(),
-              iterations.users(),
-              iterations.rampUp(),
-              iterations.pacing(),
-              iterations.hasSessionPerIteration());
-      case Users users ->
-          List.of(
-              "users",
-              users.start(),
-              values(users.stages()),
-              users.pacing(),
-              users.pause().map(pause -> List.of(pause.min(), pause.max())),
-              users.hasSessionPerIteration());
-    };
-  }
-
-  private static List<?> values(List<Stage> stages) {
-    return stages.stream().map(stage -> List.of(stage.target(), stage.duration())).toList();
+        EncodedProfile.of(schedule.profile()));
   }
 
   private static PlanLine feeder(Feeder<?> feeder, Feeders rows) {
@@ -130,25 +92,4 @@ final class PlanLines {
     lines.add(PlanLine.of(text, "schedule", planned.stream().boxed().toList(), due));
   }
 
-  private static PlanLine threshold(Threshold threshold) {
-    Metric metric = threshold.metric();
-    return PlanLine.of(
-        "threshold " + threshold,
-        "threshold",
-        metric.kind(),
-        metric.subject(),
-        metric.statistic().map(it -> it instanceof Statistic.Percentile(double at) ? at : it),
-        metric instanceof Metric.OfLedger of ? List.of(of.anomaly()) : List.of(),
-        metric instanceof Metric.Latency time && time.includesFailures(),
-        Inspection.selector(metric).scenario(),
-        Inspection.selector(metric).scope(),
-        Inspection.exempted(metric),
-        threshold.comparison(),
-        threshold.bound(),
-        threshold.from(),
-        threshold.until(),
-        threshold.during(),
-        threshold.over(),
-        threshold.aborts());
-  }
 }

@@ -46,10 +46,9 @@ public record PlanOverrides(
 
   /**
    * Returns the plan with the load and the thresholds chosen instead of its own. A load that is
-   * replaced or cut short has no disruptions.
+   * replaced or cut short has no disruptions. The rules for plans are not applied.
    *
    * @throws IllegalArgumentException if the load does not fit the plan
-   * @throws io.orcastrike.api.InvalidPlanException if the thresholds do not
    */
   Plan of(PlanPart part) {
     Plan plan = part.plan();

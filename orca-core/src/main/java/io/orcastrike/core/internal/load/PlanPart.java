@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.load;
 
+import java.util.stream.Collectors;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.InvalidPlanException;
 import io.orcastrike.api.Metric;
@@ -108,39 +109,28 @@ public final class PlanPart {
   }
 
   /**
-   * Returns the plan with other workloads and thresholds. A disruption goes with the threshold on
+   * Returns the plan with other workloads and thresholds, unchecked. A disruption goes with the threshold on
    * its recovery, and the thresholds that apply during it go with the disruption.
    */
   Plan with(List<Workload> workloads, List<Threshold> thresholds) {
-    Plan.Builder copy = Plan.named(whole.name());
-    whole.targets().forEach(target -> copy.target(target.toString()));
-    for (Workload workload : workloads) {
-      copy.load(workload.name(), workload.profile()).startAfter(workload.delay());
-      workload.after().ifPresent(copy::startAfter);
-      for (WeightedScenario scenario : workload.scenarios()) {
-        copy.scenario(scenario.name(), scenario.weight(), scenario.body());
-        scenario.feeders().forEach(copy::feed);
-      }
-    }
+    Inspection.Parts all = Inspection.parts(whole);
+    Set<Metric> limited = thresholds.stream().map(Threshold::metric).collect(Collectors.toSet());
     List<String> skipped =
-        Inspection.disruptions(whole).stream()
+        all.disruptions().stream()
             .map(Inspection.PlannedDisruption::name)
-            .filter(
-                name ->
-                    thresholds.stream().noneMatch(it -> it.metric().equals(Metric.recovery(name))))
+            .filter(name -> !limited.contains(Metric.recovery(name)))
             .toList();
-    thresholds.stream()
-        .filter(it -> it.during().filter(skipped::contains).isEmpty())
-        .forEach(copy::threshold);
-    Inspection.verifications(whole)
-        .forEach(each -> copy.verify(each.ledger(), each.deadline(), each.reader()));
-    Inspection.finalChecks(whole).forEach(each -> copy.finalCheck(each.name(), each.body()));
-    for (Inspection.PlannedDisruption each : Inspection.disruptions(whole)) {
-      if (!skipped.contains(each.name())) {
-        copy.disrupt(each.name(), each.start(), each.body());
-      }
-    }
-    return copy.build();
+    return Inspection.plan(
+        new Inspection.Parts(
+            all.name(),
+            all.targets(),
+            workloads,
+            thresholds.stream()
+                .filter(it -> it.during().filter(skipped::contains).isEmpty())
+                .toList(),
+            all.verifications(),
+            all.finalChecks(),
+            all.disruptions().stream().filter(it -> !skipped.contains(it.name())).toList()));
   }
 
   private void checkNames() {
@@ -192,16 +182,14 @@ public final class PlanPart {
         (threshold.from().isPositive() || threshold.until().isPresent() || isRecovery(threshold))
             && Inspection.workloads(whole).stream().anyMatch(this::startsEarlier);
     Optional<Metric> recovery = threshold.during().map(Metric::recovery);
-    try {
-      with(
-          workloads,
-          whole.thresholds().stream()
-              .filter(it -> it.equals(threshold) || recovery.equals(Optional.of(it.metric())))
-              .toList());
-    } catch (InvalidPlanException _) {
-      return false; // it names a workload, a scenario or a time that the part does not have
-    }
-    return !needsOmittedLoad && !missesItsPeriod;
+    List<Threshold> needed =
+        whole.thresholds().stream()
+            .filter(it -> it.equals(threshold) || recovery.equals(Optional.of(it.metric())))
+            .toList();
+    // A new mistake is a workload, a scenario or a time that the part does not have.
+    List<String> mistakes = Inspection.mistakes(with(workloads, needed));
+    boolean fits = mistakes.isEmpty() || Inspection.mistakes(whole).containsAll(mistakes);
+    return fits && !needsOmittedLoad && !missesItsPeriod;
   }
 
   static boolean isRecovery(Threshold threshold) {

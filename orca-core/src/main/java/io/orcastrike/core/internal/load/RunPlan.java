@@ -83,13 +83,22 @@ public final class RunPlan {
    * @throws io.orcastrike.api.InvalidPlanException if its thresholds do not
    */
   public static RunPlan of(@Nullable Plan plan, PlanOverrides overrides, ClassLoader tests) {
-    return of(plan, overrides, tests, plan == null ? SetUpRows.NONE : SetUpRows.assumed(plan));
+    PlanPart part = new PlanPart(plan, overrides.only());
+    Inspection.check(overrides.of(part));
+    return of(part, overrides, tests, SetUpRows.assumed(part.whole()));
   }
 
-  /** Applies overrides to a plan whose rows from {@code setUp} are known. */
+  /**
+   * Applies overrides that a leader has accepted, to a plan whose rows from {@code setUp} are
+   * known. The rules for plans are not applied again, since the leader may be of an earlier release.
+   */
   public static RunPlan of(
       @Nullable Plan plan, PlanOverrides overrides, ClassLoader tests, SetUpRows made) {
-    PlanPart part = new PlanPart(plan, overrides.only());
+    return of(new PlanPart(plan, overrides.only()), overrides, tests, made);
+  }
+
+  private static RunPlan of(
+      PlanPart part, PlanOverrides overrides, ClassLoader tests, SetUpRows made) {
     Plan overridden = overrides.of(part);
     List<Schedule> schedules = new ArrayList<>();
     long users = 0;
@@ -211,8 +220,7 @@ public final class RunPlan {
   }
 
   /**
-   * Rejects a threshold whose whole period is excused, and so can have no data. A plan does not,
-   * because the plans in journals must stay readable.
+   * Rejects a threshold whose whole period is excused, and so can have no data.
    *
    * @throws IllegalArgumentException if there is one
    */

@@ -1,5 +1,8 @@
 package io.orcastrike.core.internal.protocol;
 
+import java.util.Optional;
+import io.orcastrike.core.internal.load.EncodedProfile;
+import io.orcastrike.core.internal.load.EncodedThreshold;
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Ledger;
@@ -35,10 +38,31 @@ public record EncodedPlan(
 
   /** A workload. {@code after} is empty if it follows no other. */
   record Load(
-      String name, EncodedProfile profile, List<Mixed> scenarios, String after, Duration delay) {}
+      String name, EncodedProfile profile, List<Mixed> scenarios, String after, Duration delay) {
+    static Load of(Workload it, List<Feeder<?>> feeders) {
+      List<Mixed> mix = it.scenarios().stream().map(each -> Mixed.of(each, feeders)).toList();
+      return new Load(
+          it.name(), EncodedProfile.of(it.profile()), mix, it.after().orElse(""), it.delay());
+    }
+
+    Workload decode(List<Feeder<?>> feeders) {
+      List<WeightedScenario> mix = scenarios.stream().map(each -> each.decode(feeders)).toList();
+      return new Workload(
+          name, profile.decode(), mix, Optional.of(after).filter(it -> !it.isEmpty()), delay);
+    }
+  }
 
   /** A scenario, with the index of each of its feeders. */
-  record Mixed(String name, int weight, List<Integer> feeders) {}
+  record Mixed(String name, int weight, List<Integer> feeders) {
+    static Mixed of(WeightedScenario it, List<Feeder<?>> all) {
+      return new Mixed(it.name(), it.weight(), it.feeders().stream().map(all::indexOf).toList());
+    }
+
+    WeightedScenario decode(List<Feeder<?>> all) {
+      List<Feeder<?>> fed = feeders.stream().<Feeder<?>>map(all::get).toList();
+      return new WeightedScenario(name, weight, _ -> noCode(), fed);
+    }
+  }
 
   /** A feeder. Its {@code count} is 0 if the rows are from {@code setUp}. */
   record Rows(
@@ -88,7 +112,7 @@ public record EncodedPlan(
     return new EncodedPlan(
         plan.name(),
         plan.targets().stream().map(Target::toString).filter(hasSecret.negate()).toList(),
-        workloads.stream().map(workload -> load(workload, feeders)).toList(),
+        workloads.stream().map(workload -> Load.of(workload, feeders)).toList(),
         feeders.stream().map(feeder -> Rows.of(feeder, rowCount.applyAsInt(feeder))).toList(),
         plan.thresholds().stream().map(EncodedThreshold::of).toList(),
         Inspection.verifications(plan).stream().map(Inspection.Verification::ledger).toList(),
@@ -98,44 +122,27 @@ public record EncodedPlan(
             .toList());
   }
 
-  private static Load load(Workload workload, List<Feeder<?>> feeders) {
-    return new Load(
-        workload.name(),
-        EncodedProfile.of(workload.profile()),
-        workload.scenarios().stream().map(scenario -> mixed(scenario, feeders)).toList(),
-        workload.after().orElse(""),
-        workload.delay());
-  }
-
-  private static Mixed mixed(WeightedScenario scenario, List<Feeder<?>> feeders) {
-    List<Integer> indexes = scenario.feeders().stream().map(feeders::indexOf).toList();
-    return new Mixed(scenario.name(), scenario.weight(), indexes);
-  }
-
   /**
-   * Returns a plan with the same schedule and thresholds, whose code throws if it is called.
+   * Returns a plan with the same schedule and thresholds, whose code throws if it is called. The
+   * rules for plans are not applied, so a stricter one makes no journal unreadable.
    *
    * @throws RuntimeException if the values do not describe a plan
    */
   public Plan decode() {
     List<Feeder<?>> blank = feeders.stream().<Feeder<?>>map(Rows::decode).toList();
-    Plan.Builder plan = Plan.named(name);
-    targets.forEach(plan::target);
-    for (Load load : workloads) {
-      plan.load(load.name, load.profile.decode()).startAfter(load.delay);
-      if (!load.after.isEmpty()) {
-        plan.startAfter(load.after);
-      }
-      for (Mixed scenario : load.scenarios) {
-        plan.scenario(scenario.name, scenario.weight, _ -> noCode());
-        scenario.feeders.forEach(index -> plan.feed(blank.get(index)));
-      }
-    }
-    thresholds.forEach(threshold -> plan.threshold(threshold.decode()));
-    ledgers.forEach(ledger -> plan.verify(ledger, Duration.ZERO, (_, _) -> noCode()));
-    finalChecks.forEach(check -> plan.finalCheck(check, _ -> noCode()));
-    disruptions.forEach(each -> plan.disrupt(each.name, each.start, EncodedPlan::noCode));
-    return plan.build();
+    return Inspection.plan(
+        new Inspection.Parts(
+            name,
+            targets.stream().map(Target::of).toList(),
+            workloads.stream().map(load -> load.decode(blank)).toList(),
+            thresholds.stream().map(EncodedThreshold::decode).toList(),
+            ledgers.stream()
+                .map(it -> new Inspection.Verification(it, Duration.ZERO, (_, _) -> noCode()))
+                .toList(),
+            finalChecks.stream().map(it -> new Inspection.NamedCheck(it, _ -> noCode())).toList(),
+            disruptions.stream()
+                .map(it -> new Inspection.PlannedDisruption(it.name, it.start, EncodedPlan::noCode))
+                .toList()));
   }
 
   private static void noCode() {

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.protocol;
 
+import io.orcastrike.core.internal.load.EncodedThreshold;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.config.DroneInfo;

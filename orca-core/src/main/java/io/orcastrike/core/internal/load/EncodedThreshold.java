@@ -1,4 +1,4 @@
-package io.orcastrike.core.internal.protocol;
+package io.orcastrike.core.internal.load;
 
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
@@ -16,7 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link Threshold} as messages and journals hold it. What a threshold does not have is null.
+ * A {@link Threshold} as messages and journals hold it, and as digests hash it. What a threshold does not have is null.
  *
  * <p>Immutable.
  *
@@ -78,7 +78,7 @@ public record EncodedThreshold(
    *
    * @throws IllegalArgumentException if the values do not describe one
    */
-  Threshold decode() {
+  public Threshold decode() {
     Metric metric = metric();
     Threshold threshold =
         metric instanceof Metric.Throughput throughput

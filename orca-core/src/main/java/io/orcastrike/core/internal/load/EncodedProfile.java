@@ -1,4 +1,4 @@
-package io.orcastrike.core.internal.protocol;
+package io.orcastrike.core.internal.load;
 
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Iterations;
@@ -14,11 +14,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link LoadProfile} as the journal holds it. Exactly one of the first three components is set.
+ * A {@link LoadProfile} as journals hold it and digests hash it. Exactly one of the first three components is set.
  *
  * <p>Immutable.
  */
-record EncodedProfile(
+public record EncodedProfile(
     @JsonSetter(nulls = Nulls.SET) @Nullable OfArrivals arrivals,
     @JsonSetter(nulls = Nulls.SET) @Nullable OfUsers users,
     @JsonSetter(nulls = Nulls.SET) @Nullable OfIterations iterations,
@@ -86,7 +86,8 @@ record EncodedProfile(
     }
   }
 
-  static EncodedProfile of(LoadProfile profile) {
+  /** Encodes a profile. */
+  public static EncodedProfile of(LoadProfile profile) {
     return new EncodedProfile(
         profile instanceof ArrivalRate it ? OfArrivals.of(it) : null,
         profile instanceof Users it ? OfUsers.of(it) : null,
@@ -96,7 +97,8 @@ record EncodedProfile(
         profile.bounds().warmUp());
   }
 
-  LoadProfile decode() {
+  /** Returns the profile. */
+  public LoadProfile decode() {
     LoadProfile load = curve().warmUp(warmUp);
     load = maxDuration == null ? load : load.maxDuration(maxDuration);
     return grace == null ? load : load.grace(grace);
