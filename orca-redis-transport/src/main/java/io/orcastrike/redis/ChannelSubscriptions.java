@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +23,7 @@ final class ChannelSubscriptions extends RedisPubSubAdapter<String, byte[]> {
   private final Set<Mailbox> all = ConcurrentHashMap.newKeySet();
 
   /** Guards the connection, and keeps the Redis subscriptions in sync with the map. */
-  private final ReentrantLock lock = new ReentrantLock();
+  private final Object lock = new Object();
 
   private final boolean lazy;
   private @Nullable RedisConnection link;
@@ -53,23 +52,17 @@ final class ChannelSubscriptions extends RedisPubSubAdapter<String, byte[]> {
    * @throws IOException if it does not confirm them
    */
   void moveTo(RedisConnection next) throws IOException {
-    lock.lock();
-    try {
+    synchronized (lock) {
       next.subscribe(mailboxes.keySet());
       link = next;
-    } finally {
-      lock.unlock();
     }
   }
 
   /** Drops the connection and records the reason. */
   void leave(IOException reason) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       link = null;
       disconnectCause = reason;
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -88,19 +81,15 @@ final class ChannelSubscriptions extends RedisPubSubAdapter<String, byte[]> {
 
   /** Wakes all waiting readers. No reader can be added afterwards. */
   void close() {
-    lock.lock();
-    try {
+    synchronized (lock) {
       closed = true;
       all.forEach(Mailbox::close);
       mailboxes.clear();
-    } finally {
-      lock.unlock();
     }
   }
 
   private void add(String channel, Mailbox mailbox) throws IOException {
-    lock.lock();
-    try {
+    synchronized (lock) {
       RedisConnection now = link;
       if (closed || !all.contains(mailbox)) {
         throw new IOException("the %s is closed".formatted(closed ? "transport" : "subscription"));
@@ -114,8 +103,6 @@ final class ChannelSubscriptions extends RedisPubSubAdapter<String, byte[]> {
       if (readers.add(mailbox) && readers.size() == 1 && now != null) {
         subscribe(now, channel, mailbox);
       }
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -129,8 +116,7 @@ final class ChannelSubscriptions extends RedisPubSubAdapter<String, byte[]> {
   }
 
   private void remove(String channel, Mailbox mailbox) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       Set<Mailbox> readers = mailboxes.get(channel);
       if (readers != null && readers.remove(mailbox) && readers.isEmpty()) {
         mailboxes.remove(channel);
@@ -138,8 +124,6 @@ final class ChannelSubscriptions extends RedisPubSubAdapter<String, byte[]> {
           link.unsubscribe(channel);
         }
       }
-    } finally {
-      lock.unlock();
     }
   }
 

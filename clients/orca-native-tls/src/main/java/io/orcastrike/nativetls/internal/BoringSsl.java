@@ -8,7 +8,6 @@ import java.lang.System.Logger.Level;
 import java.security.GeneralSecurityException;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by many threads.
  */
 public final class BoringSsl implements TlsProvider {
-  private final ReentrantLock loading = new ReentrantLock();
+  private final Object loading = new Object();
   private boolean tried;
 
   /** Empty if the library did not load. */
@@ -51,15 +50,12 @@ public final class BoringSsl implements TlsProvider {
    * there, so on one processor it would wait for ever for the thread that loads.
    */
   private Optional<Algorithms> algorithms() {
-    loading.lock();
-    try {
+    synchronized (loading) {
       if (!tried) {
         algorithms = PrivateNetty.initialize(BoringSsl::load);
         tried = true;
       }
       return algorithms;
-    } finally {
-      loading.unlock();
     }
   }
 

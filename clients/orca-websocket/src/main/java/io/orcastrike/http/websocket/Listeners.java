@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +24,7 @@ final class Listeners {
   private final Connection connection;
 
   /** Held while conditions run, so that no message slips past a new listener. No loop takes it. */
-  private final ReentrantLock routing = new ReentrantLock();
+  private final Object routing = new Object();
 
   private final List<Entry> entries = new ArrayList<>();
   private final Deque<Task> backlog = new ArrayDeque<>(0);
@@ -49,25 +48,24 @@ final class Listeners {
 
   /** Adds a listener, which first gets the matching messages that are buffered. */
   void add(Condition<Object> which, WebSocket.Listener<Object> listener) {
-    routing.lock();
-    try (var cursor = connection.state.buffer().cursor()) {
-      synchronized (this) {
-        entries.add(new Entry(which, listener));
+    synchronized (routing) {
+      try (var cursor = connection.state.buffer().cursor()) {
+        synchronized (this) {
+          entries.add(new Entry(which, listener));
+        }
+        List<Task> earlier = new ArrayList<>();
+        long now = System.nanoTime();
+        for (Message<Object> taken;
+            (taken = cursor.take(each -> which.test(each.content()), now)) != null; ) {
+          Object content = taken.content();
+          earlier.add(new Task(taken.size(), () -> () -> listener.accept(content)));
+        }
+        earlier.reversed().forEach(task -> enqueue(task, true));
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+      } catch (Exception e) {
+        connection.listenerFailed(e);
       }
-      List<Task> earlier = new ArrayList<>();
-      long now = System.nanoTime();
-      for (Message<Object> taken;
-          (taken = cursor.take(each -> which.test(each.content()), now)) != null; ) {
-        Object content = taken.content();
-        earlier.add(new Task(taken.size(), () -> () -> listener.accept(content)));
-      }
-      earlier.reversed().forEach(task -> enqueue(task, true));
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    } catch (Exception e) {
-      connection.listenerFailed(e);
-    } finally {
-      routing.unlock();
     }
   }
 
@@ -145,15 +143,12 @@ final class Listeners {
     while (true) {
       try {
         Action action;
-        routing.lock();
-        try {
+        synchronized (routing) {
           Task task = next();
           if (task == null) {
             return;
           }
           action = task.route().call();
-        } finally {
-          routing.unlock();
         }
         action.run();
       } catch (Exception | Error e) {

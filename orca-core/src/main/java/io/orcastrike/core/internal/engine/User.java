@@ -3,7 +3,6 @@ package io.orcastrike.core.internal.engine;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.UsageException;
 import java.util.List;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,12 +30,11 @@ public final class User {
   private record Resource(AutoCloseable resource, @Nullable Resource before) {}
 
   /**
-   * The value of one key. Each has its own lock, since a factory may wait for threads that need
+   * The value of one key. Each is its own lock, since a factory may wait for threads that need
    * other keys.
    */
   private static final class State {
     final Object key;
-    final ReentrantLock lock = new ReentrantLock();
     @Nullable State before;
     @Nullable Object value;
     boolean isCreated;
@@ -109,12 +107,11 @@ public final class User {
   public <T extends @Nullable Object, E extends Exception> T keep(
       Object key, Iteration.Factory<T, E> factory) throws E {
     State state = state(key);
-    if (state.lock.isHeldByCurrentThread()) {
+    if (Thread.holdsLock(state)) {
       throw new IllegalStateException(
           "the factory of user state \"%s\" asks for the same key; use another key".formatted(key));
     }
-    state.lock.lock();
-    try {
+    synchronized (state) {
       if (state.wasReset) {
         return keep(key, factory); // it was reset while this thread waited for the lock
       }
@@ -126,8 +123,6 @@ public final class User {
         }
       }
       return (T) state.value;
-    } finally {
-      state.lock.unlock();
     }
   }
 
@@ -135,14 +130,11 @@ public final class User {
   void reset(Object key) throws Exception {
     State state = state(key);
     Object value;
-    state.lock.lock();
-    try {
+    synchronized (state) {
       value = state.value;
       state.value = null;
       state.wasReset = true;
       unlink(state);
-    } finally {
-      state.lock.unlock();
     }
     if (value instanceof AutoCloseable resource) {
       synchronized (this) {

@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +19,7 @@ final class FairQuota<T> {
   private final Map<Integer, Long> brought = new HashMap<>();
   private final Set<Integer> refused = ConcurrentHashMap.newKeySet();
   private final Set<T> examples = new CopyOnWriteArraySet<>();
-  private final ReentrantLock adding = new ReentrantLock();
+  private final Object adding = new Object();
   private long taken;
 
   /**
@@ -56,8 +55,7 @@ final class FairQuota<T> {
   }
 
   private boolean add(int from, T item, long large) {
-    adding.lock();
-    try {
+    synchronized (adding) {
       long more = large - held.getOrDefault(item, 0L);
       long its = brought.getOrDefault(from, 0L) + Math.max(0, more);
       if (more > 0 && (its > share || taken + more > size)) {
@@ -70,8 +68,6 @@ final class FairQuota<T> {
         held.put(item, large);
       }
       return true;
-    } finally {
-      adding.unlock();
     }
   }
 

@@ -15,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +48,7 @@ public final class ErrorRecorder {
 
   private static final long SLOW_READ_NANOS = 2_000_000L;
 
-  private final ReentrantLock lock = new ReentrantLock();
+  private final Object lock = new Object();
   private final ErrorReader reader;
   private final Map<ErrorKey, Group> groups = new LinkedHashMap<>();
   private final Group others = new Group(ErrorKey.OTHER);
@@ -158,8 +157,7 @@ public final class ErrorRecorder {
     ErrorKey key = reader.key(scenario, step, error);
     long start = clock.getAsLong();
     Group group;
-    lock.lock();
-    try {
+    synchronized (lock) {
       // The leader must learn of a mistake in the test, since that ends the run.
       int spare = key.type().equals(UsageException.class.getName()) ? 1 : 0;
       boolean isKept =
@@ -176,15 +174,12 @@ public final class ErrorRecorder {
         return;
       }
       readsSinceCut++;
-    } finally {
-      lock.unlock();
     }
     // Outside the lock: it is test code and may be slow.
     VariantRecorder.Text text = read(reader.with(tokens), error, key.status());
     long messageShape = TextShape.of(text.message());
     long end = clock.getAsLong();
-    lock.lock();
-    try {
+    synchronized (lock) {
       // Debt is limited too, or one pause of the JVM would stop the reading for minutes.
       long debt = Math.max(readableAt - end, -MAX_SAVED_NANOS) + READING_SHARE * (end - start);
       readableAt = end + Math.min(debt, MAX_DEBT_NANOS);
@@ -196,8 +191,6 @@ public final class ErrorRecorder {
           && group.sampleShapes.add(messageShape)) {
         group.newSamples.add(text.message());
       }
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -215,15 +208,12 @@ public final class ErrorRecorder {
   /** Takes the errors before a second of the run. */
   List<MetricsSnapshot.Failures> cut(int to) {
     List<MetricsSnapshot.Failures> failures = new ArrayList<>();
-    lock.lock();
-    try {
+    synchronized (lock) {
       groups.values().forEach(group -> group.cut(to, failures));
       others.cut(to, failures);
       readsSinceCut = 0;
       errorsOfLastCut = errorsSinceCut;
       errorsSinceCut = 0;
-    } finally {
-      lock.unlock();
     }
     return failures;
   }

@@ -1,7 +1,6 @@
 package io.orcastrike.core.internal.recorder;
 
 import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Counts events per second, so that each goes into the right snapshot. Late events go into the next
@@ -18,7 +17,7 @@ final class SecondCounter {
   /** The sum of all earlier seconds. */
   private final LongAdder older = new LongAdder();
 
-  private final ReentrantLock moving = new ReentrantLock();
+  private final Object moving = new Object();
   private volatile int newest;
 
   SecondCounter() {
@@ -36,27 +35,21 @@ final class SecondCounter {
 
   /** Takes what was counted before a second. */
   long cut(int second) {
-    moving.lock();
-    try {
+    synchronized (moving) {
       long sum = older.sumThenReset();
       for (int past = newest - RING + 1; past <= newest; past++) {
         sum += past < second ? slot(past).sumThenReset() : 0;
       }
       return sum;
-    } finally {
-      moving.unlock();
     }
   }
 
   private void moveTo(int second) {
-    moving.lock();
-    try {
+    synchronized (moving) {
       for (int next = newest + 1; next <= Math.min(second, newest + RING); next++) {
         older.add(slot(next).sumThenReset());
       }
       newest = Math.max(newest, second);
-    } finally {
-      moving.unlock();
     }
   }
 

@@ -5,7 +5,6 @@ import io.orcastrike.result.SlowIteration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Keeps a scenario's slowest iterations on one drone. Most iterations cost only one read of the
@@ -14,7 +13,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * <p>Safe for use by many threads.
  */
 final class SlowIterationRecorder {
-  private final ReentrantLock lock = new ReentrantLock();
+  private final Object lock = new Object();
   private final TreeSet<SlowIteration> slowest = new TreeSet<>(SlowIteration.ORDER);
   private final List<SlowIteration> fresh = new ArrayList<>();
   private volatile long floorMicros = -1;
@@ -25,8 +24,7 @@ final class SlowIterationRecorder {
   }
 
   void add(SlowIteration iteration) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       if (!admits(Durations.micros(iteration.took()))) {
         return; // slower iterations were recorded meanwhile
       }
@@ -38,20 +36,15 @@ final class SlowIterationRecorder {
       if (slowest.size() == SlowIteration.MAX_PER_SCENARIO) {
         floorMicros = Durations.micros(slowest.last().took());
       }
-    } finally {
-      lock.unlock();
     }
   }
 
   /** Returns the slowest iterations added since the last call. */
   List<SlowIteration> cut() {
-    lock.lock();
-    try {
+    synchronized (lock) {
       List<SlowIteration> cut = List.copyOf(fresh);
       fresh.clear();
       return cut;
-    } finally {
-      lock.unlock();
     }
   }
 }

@@ -11,7 +11,6 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.Session;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -28,7 +27,7 @@ final class Link {
 
   private final Connection connection;
   private final BiConsumer<String, byte[]> received;
-  private final ReentrantLock sending = new ReentrantLock();
+  private final Object sending = new Object();
   private final Session out;
   private final MessageProducer producer;
   private final Session in;
@@ -61,13 +60,10 @@ final class Link {
 
   /** Sends; a session is for one thread at a time. */
   void publish(String channel, byte[] bytes) throws JMSException {
-    sending.lock();
-    try {
+    synchronized (sending) {
       BytesMessage message = out.createBytesMessage();
       message.writeBytes(bytes);
       producer.send(out.createTopic(TopicNames.of(channel)), message);
-    } finally {
-      sending.unlock();
     }
   }
 

@@ -5,7 +5,6 @@ import io.orcastrike.report.internal.text.TerminalText;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Screen {
   private final PrintStream stream;
-  private final ReentrantLock lock = new ReentrantLock();
+  private final Object lock = new Object();
   private @Nullable Consumer<String> above;
   private volatile Runnable cleanups = () -> {};
   private volatile boolean isQuiet;
@@ -45,35 +44,26 @@ public final class Screen {
 
   /** Prints a line as it is, such as a CI command of Orca's own. */
   public void verbatim(String text) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       if (above == null) {
         stream.println(text);
       } else {
         text.lines().forEach(above);
       }
-    } finally {
-      lock.unlock();
     }
   }
 
   /** Redirects lines to a consumer. */
   void divert(Consumer<String> lines) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       above = lines;
-    } finally {
-      lock.unlock();
     }
   }
 
   /** Ends the redirection. */
   void restore() {
-    lock.lock();
-    try {
+    synchronized (lock) {
       above = null;
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -102,8 +92,7 @@ public final class Screen {
 
     @Override
     public void write(byte[] bytes, int offset, int length) {
-      lock.lock();
-      try {
+      synchronized (lock) {
         if (above == null && begun.size() == 0) {
           stream.write(bytes, offset, length);
           return;
@@ -116,8 +105,6 @@ public final class Screen {
             begun.write(bytes[i]);
           }
         }
-      } finally {
-        lock.unlock();
       }
     }
   }

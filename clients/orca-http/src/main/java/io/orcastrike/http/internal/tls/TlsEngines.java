@@ -4,7 +4,6 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -26,7 +25,7 @@ public final class TlsEngines {
   private final AssignedKeys keys;
 
   /** Guards the fields below, and every call of the context. */
-  private final ReentrantLock lock = new ReentrantLock();
+  private final Object lock = new Object();
 
   private @Nullable TlsContext context;
   private boolean closed;
@@ -65,32 +64,28 @@ public final class TlsEngines {
   /** Returns a new engine that presents the key with an alias; see {@link TlsContext#engine}. */
   public TlsContext.Engine create(String host, int port, SSLParameters wanted, String alias)
       throws SSLException {
-    lock.lock();
-    try {
+    synchronized (lock) {
       if (closed) {
         throw new SSLException("the client is closed");
       }
-      if (context == null) {
-        context = choose();
+      try {
+        if (context == null) {
+          context = choose();
+        }
+        return keys.assign(limitVersion(context.engine(host, port, wanted)), alias);
+      } catch (GeneralSecurityException e) {
+        throw new SSLException("cannot initialize TLS: " + e.getMessage(), e);
       }
-      return keys.assign(limitVersion(context.engine(host, port, wanted)), alias);
-    } catch (GeneralSecurityException e) {
-      throw new SSLException("cannot initialize TLS: " + e.getMessage(), e);
-    } finally {
-      lock.unlock();
     }
   }
 
   /** Frees the sessions. Engines that are in use go on working, but no more can be created. */
   public void close() {
-    lock.lock();
-    try {
+    synchronized (lock) {
       if (!closed && context != null) {
         context.close();
       }
       closed = true;
-    } finally {
-      lock.unlock();
     }
   }
 

@@ -10,7 +10,6 @@ import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +29,7 @@ final class ConnectionPool implements Connections.Pool {
   private final IdleTimeout idleTimeout;
   private final TlsSessions sessions;
   private final String keyAlias;
-  private final ReentrantLock lock = new ReentrantLock();
+  private final Object lock = new Object();
   private final ArrayDeque<HttpConnection> idleConnections;
   private final ArrayDeque<Waiter> waiting = new ArrayDeque<>();
   private final Set<HttpConnection> open = new HashSet<>();
@@ -122,8 +121,7 @@ final class ConnectionPool implements Connections.Pool {
       throws IOException, InterruptedException {
     @Nullable HttpConnection taken;
     Waiter waiter = null;
-    lock.lock();
-    try {
+    synchronized (lock) {
       checkOpen();
       taken = idleConnections.pollFirst();
       if (taken == null && used < limit) {
@@ -132,8 +130,6 @@ final class ConnectionPool implements Connections.Pool {
         waiter = new Waiter(this);
         waiting.addLast(waiter);
       }
-    } finally {
-      lock.unlock();
     }
     if (waiter != null) {
       taken = await(waiter, timings);
@@ -163,8 +159,7 @@ final class ConnectionPool implements Connections.Pool {
 
   /** Takes back a connection that can be used again. */
   void release(HttpConnection connection) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       Waiter next = waiting.pollFirst();
       if (next != null) {
         next.release(connection);
@@ -175,8 +170,6 @@ final class ConnectionPool implements Connections.Pool {
         return;
       }
       used--;
-    } finally {
-      lock.unlock();
     }
     forget(connection);
   }
@@ -189,24 +182,18 @@ final class ConnectionPool implements Connections.Pool {
 
   /** Removes a waiter. Returns false if it has been served or is about to be. */
   boolean withdraw(Waiter waiter) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       return waiting.remove(waiter);
-    } finally {
-      lock.unlock();
     }
   }
 
   @Override
   public void retire() {
     List<HttpConnection> idle;
-    lock.lock();
-    try {
+    synchronized (lock) {
       retired = true;
       idle = List.copyOf(idleConnections);
       idleConnections.clear();
-    } finally {
-      lock.unlock();
     }
     idle.forEach(this::discard);
   }
@@ -216,8 +203,7 @@ final class ConnectionPool implements Connections.Pool {
     List<HttpConnection> idle;
     List<HttpConnection> busy;
     List<Waiter> refused;
-    lock.lock();
-    try {
+    synchronized (lock) {
       closed = true;
       idle = List.copyOf(idleConnections);
       open.removeAll(idle);
@@ -226,8 +212,6 @@ final class ConnectionPool implements Connections.Pool {
       idleConnections.clear();
       open.clear();
       waiting.clear();
-    } finally {
-      lock.unlock();
     }
     for (HttpConnection connection : idle) {
       watcher.remove(connection);
@@ -270,12 +254,9 @@ final class ConnectionPool implements Connections.Pool {
 
   /** Starts tracking a connection. */
   void add(HttpConnection connection) throws IOException {
-    lock.lock();
-    try {
+    synchronized (lock) {
       checkOpen();
       open.add(connection);
-    } finally {
-      lock.unlock();
     }
     watcher.add(connection);
   }
@@ -289,26 +270,20 @@ final class ConnectionPool implements Connections.Pool {
   /** Stops tracking a connection, and leaves it open. */
   void detach(HttpConnection connection) {
     watcher.remove(connection);
-    lock.lock();
-    try {
+    synchronized (lock) {
       open.remove(connection);
-    } finally {
-      lock.unlock();
     }
   }
 
   /** Frees a slot, passing it to the first waiter if there is one. */
   void freeSlot() {
-    lock.lock();
-    try {
+    synchronized (lock) {
       Waiter next = waiting.pollFirst();
       if (next == null) {
         used--;
       } else {
         next.grantSlot();
       }
-    } finally {
-      lock.unlock();
     }
   }
 
