@@ -1,8 +1,8 @@
 package io.orcastrike.api;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

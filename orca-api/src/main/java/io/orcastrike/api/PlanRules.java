@@ -1,8 +1,8 @@
 package io.orcastrike.api;
 
-import java.util.ArrayList;
 import io.orcastrike.api.internal.Formats;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -86,7 +86,8 @@ final class PlanRules {
   }
 
   private static void checkVerification(Plan plan, Mistakes mistakes) {
-    mistakes.checkRange("number of ledgers", plan.parts().verifications().size(), 0, MAX_LEDGERS, "");
+    mistakes.checkRange(
+        "number of ledgers", plan.parts().verifications().size(), 0, MAX_LEDGERS, "");
     Set<String> ledgers = new HashSet<>();
     for (Inspection.Verification verification : plan.parts().verifications()) {
       String name = verification.ledger().name();

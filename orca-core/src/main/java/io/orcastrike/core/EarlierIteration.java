@@ -17,6 +17,7 @@ import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.WorkloadResult;
+import io.orcastrike.result.internal.Settings;
 import io.orcastrike.spi.TestBundle;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -71,12 +72,10 @@ record EarlierIteration(RunReport run, String workload, long number) {
         .overrides(
             new PlanOverrides(
                 run.info().seed(),
-                run.info().scale(),
-                run.info().pauseScale(),
+                Settings.of(run.info()).requireKnown(),
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                run.info().only(),
                 false))
         .build();
   }

@@ -26,6 +26,8 @@ import io.orcastrike.core.loader.InlineBundleLoader;
 import io.orcastrike.core.loader.LibraryResolver;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.Setting;
+import io.orcastrike.result.internal.Settings;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.Probe;
@@ -207,9 +209,7 @@ public final class Orca {
     String note = "";
     String traceUrl = "";
     OptionalDouble smokeFailures = OptionalDouble.empty();
-    double scale = 1;
-    double pauseScale = 1;
-    List<String> only = List.of();
+    Settings settings = Settings.USUAL;
     int drones = 1;
     int maxDrones = 1;
     LossPolicy losses = LossPolicy.STOP;
@@ -247,9 +247,7 @@ public final class Orca {
       copy.note = note;
       copy.traceUrl = traceUrl;
       copy.smokeFailures = smokeFailures;
-      copy.scale = scale;
-      copy.pauseScale = pauseScale;
-      copy.only = only;
+      copy.settings = settings;
       copy.drones = drones;
       copy.maxDrones = maxDrones;
       copy.losses = losses;
@@ -335,7 +333,7 @@ public final class Orca {
       if (!(factor > 0) || Double.isInfinite(factor)) {
         throw new IllegalArgumentException("scale must be positive, was " + factor);
       }
-      scale = factor;
+      settings = settings.with(Setting.SCALE, factor);
       return this;
     }
 
@@ -350,7 +348,7 @@ public final class Orca {
       if (!(factor >= 0 && factor <= 100)) {
         throw new IllegalArgumentException("pause scale must be between 0 and 100, was " + factor);
       }
-      pauseScale = factor;
+      settings = settings.with(Setting.PAUSE_SCALE, factor);
       return this;
     }
 
@@ -361,7 +359,7 @@ public final class Orca {
      */
     @Experimental
     public Builder only(String... names) {
-      only = Stream.of(names).distinct().sorted().toList();
+      settings = settings.with(Setting.ONLY, Stream.of(names).distinct().sorted().toList());
       return this;
     }
 
@@ -559,7 +557,9 @@ public final class Orca {
     public Plan plan() throws TestNotFoundException {
       try (LoadedBundle loaded = loader.load(test)) {
         return Planning.plan(
-            loaded, Parameters.of(parameters, secrets), plan -> new PlanPart(plan, only).plan());
+            loaded,
+            Parameters.of(parameters, secrets),
+            plan -> new PlanPart(plan, settings.get(Setting.ONLY)).plan());
       }
     }
 
@@ -609,14 +609,7 @@ public final class Orca {
           .parameters(parameters)
           .overrides(
               new PlanOverrides(
-                  chosenSeed,
-                  scale,
-                  pauseScale,
-                  maxDuration,
-                  steady,
-                  thresholds,
-                  only,
-                  smokeFailures.isPresent()))
+                  chosenSeed, settings, maxDuration, steady, thresholds, smokeFailures.isPresent()))
           .tags(tags)
           .launch(launch)
           .note(note)

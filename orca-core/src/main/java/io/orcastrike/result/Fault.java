@@ -33,6 +33,27 @@ public sealed interface Fault {
   @Experimental
   sealed interface Decisive extends Fault {}
 
+  /**
+   * A fault that decides nothing by itself, though it may explain why a threshold failed. An Orca
+   * that does not know its kind reads it from a result as a {@link Message}.
+   */
+  @Experimental
+  sealed interface Warning extends Fault {
+    /** Returns what it is about. */
+    default Topic topic() {
+      return Topic.TEST;
+    }
+  }
+
+  /** A warning about the system under test. */
+  @Experimental
+  sealed interface ServiceWarning extends Warning {
+    @Override
+    default Topic topic() {
+      return Topic.SERVICE;
+    }
+  }
+
   // How the run ended
 
   /** A person, a program or a signal ended the run early. */
@@ -144,7 +165,7 @@ public sealed interface Fault {
   @Experimental
   record StepFailed(
       Place place, long failed, long total, Optional<Cause> cause, Optional<Duration> since)
-      implements Fault {}
+      implements ServiceWarning {}
 
   /**
    * Iterations failed outside of a step, or in an unknown one.
@@ -159,11 +180,11 @@ public sealed interface Fault {
       long total,
       Optional<Cause> cause,
       Optional<Duration> since)
-      implements Fault {}
+      implements ServiceWarning {}
 
   /** A check failed. The counts are those of all scenarios. */
   @Experimental
-  record CheckFailed(String check, long failed, long total) implements Fault {}
+  record CheckFailed(String check, long failed, long total) implements ServiceWarning {}
 
   /**
    * A step became slower during the run.
@@ -172,7 +193,8 @@ public sealed interface Fault {
    * @param after its mean time when it was slow
    */
   @Experimental
-  record Slowdown(Place place, Duration before, Duration after, Duration since) implements Fault {}
+  record Slowdown(Place place, Duration before, Duration after, Duration since)
+      implements ServiceWarning {}
 
   /**
    * No request of a workload finished for some time.
@@ -182,7 +204,8 @@ public sealed interface Fault {
    * @param length to within a second
    */
   @Experimental
-  record Stall(String workload, Place place, Duration since, Duration length) implements Fault {}
+  record Stall(String workload, Place place, Duration since, Duration length)
+      implements ServiceWarning {}
 
   /**
    * Requests stopped getting responses, and never succeeded again. That fails a default threshold,
@@ -194,7 +217,7 @@ public sealed interface Fault {
    */
   @Experimental
   record Hang(String workload, Place place, Duration since, boolean isOfWorkload)
-      implements Fault {}
+      implements ServiceWarning {}
 
   /**
    * Only some requests of a name were redirected, and the test did not expect it.
@@ -205,7 +228,7 @@ public sealed interface Fault {
    */
   @Experimental
   record RequestsRedirected(Place place, String path, long redirected, long succeeded)
-      implements Fault {}
+      implements ServiceWarning {}
 
   /**
    * No user got in: each login showed its form again, and a request only ever ended at that form.
@@ -214,25 +237,25 @@ public sealed interface Fault {
    * @param redirected how many calls ended there
    */
   @Experimental
-  record LoginRefused(Place place, String path, long redirected) implements Fault {}
+  record LoginRefused(Place place, String path, long redirected) implements ServiceWarning {}
 
   /** Sockets or streams were lost. */
   @Experimental
   record ConnectionsLost(
       String scenario, String protocol, long lost, long total, Optional<Cause> cause)
-      implements Fault {}
+      implements ServiceWarning {}
 
   /** The service ended connections normally, although the test was holding them. */
   @Experimental
-  record ConnectionsEnded(String protocol, long ended, long total) implements Fault {}
+  record ConnectionsEnded(String protocol, long ended, long total) implements ServiceWarning {}
 
   /** HTTP requests got no answer, and were sent again. */
   @Experimental
-  record RequestsRetried(long retried, long total) implements Fault {}
+  record RequestsRetried(long retried, long total) implements ServiceWarning {}
 
   /** Replies answered a request that was already answered. */
   @Experimental
-  record DuplicateReplies(long count) implements Fault {}
+  record DuplicateReplies(long count) implements ServiceWarning {}
 
   // The load and the test
 
@@ -250,7 +273,7 @@ public sealed interface Fault {
       long total,
       Journey journey,
       boolean hasConnections)
-      implements Fault {}
+      implements Warning {}
 
   /**
    * Arrivals were not started.
@@ -272,7 +295,7 @@ public sealed interface Fault {
   /** Users started fewer iterations than their pacing asks for. */
   @Experimental
   record PaceMissed(String workload, long started, long planned, Duration pacing)
-      implements Fault {}
+      implements Warning {}
 
   /**
    * Users left for good. The counts include the warm-up.
@@ -281,7 +304,7 @@ public sealed interface Fault {
    * @param reason the reason that one of them gave
    */
   @Experimental
-  record UsersLeft(String workload, long left, long total, String reason) implements Fault {}
+  record UsersLeft(String workload, long left, long total, String reason) implements Warning {}
 
   /**
    * All users of a workload left for good, or all those of one drone did and its fixed iterations
@@ -294,7 +317,7 @@ public sealed interface Fault {
 
   /** Some drones used up their share of the rows, while others had rows left. */
   @Experimental
-  record RowsUsedUp(String workload, List<String> drones) implements Fault {
+  record RowsUsedUp(String workload, List<String> drones) implements Warning {
     /** Copies the list. */
     public RowsUsedUp {
       drones = List.copyOf(drones);
@@ -308,7 +331,7 @@ public sealed interface Fault {
    * @param serviceTime an estimate of the judged figure without that wait, which meets the limit
    */
   @Experimental
-  record PoolWait(double share, Duration serviceTime) implements Fault {}
+  record PoolWait(double share, Duration serviceTime) implements Warning {}
 
   /**
    * Calls took several seconds only because they waited for one of the test's own connections, as
@@ -318,7 +341,8 @@ public sealed interface Fault {
    * @param longest the longest of those waits
    */
   @Experimental
-  record RequestsQueued(Place place, long queued, long total, Duration longest) implements Fault {}
+  record RequestsQueued(Place place, long queued, long total, Duration longest)
+      implements Warning {}
 
   /**
    * A scenario was never measured.
@@ -326,15 +350,15 @@ public sealed interface Fault {
    * @param hadWarmUp whether its workload had a warm-up, in which it may have run
    */
   @Experimental
-  record ScenarioNotRun(String workload, String scenario, boolean hadWarmUp) implements Fault {}
+  record ScenarioNotRun(String workload, String scenario, boolean hadWarmUp) implements Warning {}
 
   /** A scenario succeeded without recording a step. */
   @Experimental
-  record NoSteps(String scenario) implements Fault {}
+  record NoSteps(String scenario) implements Warning {}
 
   /** A threshold exempts a name that no step of its scenarios had. */
   @Experimental
-  record UnknownExemption(String step) implements Fault {}
+  record UnknownExemption(String step) implements Warning {}
 
   /**
    * Calls were built but never sent, or ended after their iteration.
@@ -342,7 +366,7 @@ public sealed interface Fault {
    * @param steps some of their names; the name is empty for a call without one
    */
   @Experimental
-  record CallsNotRecorded(List<String> steps) implements Fault {
+  record CallsNotRecorded(List<String> steps) implements Warning {
     /** Copies the list. */
     public CallsNotRecorded {
       steps = List.copyOf(steps);
@@ -359,7 +383,7 @@ public sealed interface Fault {
    */
   @Experimental
   record TooManyNames(List<String> examples, long requests, long failedRequests, long failedChecks)
-      implements Fault {
+      implements Warning {
     /** Copies the list. */
     public TooManyNames {
       examples = List.copyOf(examples);
@@ -427,7 +451,12 @@ public sealed interface Fault {
 
   /** One drone of a swarm measured something else for a request than all the others did. */
   @Experimental
-  sealed interface DroneApart extends Fault {
+  sealed interface DroneApart extends Warning {
+    @Override
+    default Topic topic() {
+      return Topic.DRONE;
+    }
+
     /** Returns the drone's name. */
     String drone();
 
@@ -451,7 +480,12 @@ public sealed interface Fault {
 
   /** Something slowed Orca or the service down from outside, so the times may be too high. */
   @Experimental
-  sealed interface Disturbance extends Fault {}
+  sealed interface Disturbance extends Warning {
+    @Override
+    default Topic topic() {
+      return Topic.LAG;
+    }
+  }
 
   /**
    * A drone was over 100 ms late for a share of the run, which is more than a tenth. Such a run is
@@ -504,12 +538,13 @@ public sealed interface Fault {
   record SeveralAddresses(String probe) implements Fault {}
 
   /**
-   * A drone, a probe or the test reported a problem. The message alone never changes the verdict.
+   * A drone, a probe or the test reported a problem, or a later release stored a warning that this
+   * one does not know. The message alone never changes the verdict.
    *
    * @param text as it was reported
    */
   @Experimental
-  record Message(Topic topic, String text) implements Fault {}
+  record Message(Topic topic, String text) implements Warning {}
 
   // The parts of faults
 
@@ -542,23 +577,23 @@ public sealed interface Fault {
   @Experimental
   record DefaultLimit(int working, int all) {}
 
-  /** What a message is about. */
+  /** What a warning is about. */
   @Experimental
   enum Topic {
     /** The test, its plan or its parameters. */
     TEST,
     /** A drone. */
     DRONE,
-    /**
-     * Orca's delays, which make the figures less exact. Only results of format 9 had such faults.
-     */
+    /** Delays that are not the service's own, and make the figures less exact. */
     LAG,
     /** The run, which lost a drone, or whose leader fell behind or ran out of disk space. */
     RUN,
     /** A probe. */
     PROBE,
     /** What the probes found, such as a leak. */
-    DIAGNOSIS
+    DIAGNOSIS,
+    /** The system under test. */
+    SERVICE
   }
 
   /** What an iteration that was cut off stood for. */

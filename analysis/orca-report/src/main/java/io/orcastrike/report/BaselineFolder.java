@@ -3,7 +3,7 @@ package io.orcastrike.report;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.internal.history.BaselinePath;
 import io.orcastrike.report.internal.history.HistoryFolder;
-import io.orcastrike.report.internal.history.RunLoad;
+import io.orcastrike.report.internal.parameter.RunLoad;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;

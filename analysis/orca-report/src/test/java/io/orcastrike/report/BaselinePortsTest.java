@@ -9,7 +9,7 @@ import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.report.compare.SimulatedRun;
 import io.orcastrike.report.file.ResultJson;
-import io.orcastrike.report.internal.history.RunLoad;
+import io.orcastrike.report.internal.parameter.RunLoad;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;

@@ -11,7 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The implementation of {@link RunInfo}. */
+/**
+ * The implementation of {@link RunInfo}.
+ *
+ * @param settings the settings that changed the load, by the names of their options
+ */
 @RecordBuilder
 public record RunInfoData(
     String runId,
@@ -24,11 +28,9 @@ public record RunInfoData(
     Instant startedAt,
     Duration planned,
     long seed,
-    double scale,
     boolean isTrial,
     boolean isSmoke,
-    double pauseScale,
-    List<String> only,
+    Map<String, List<String>> settings,
     Map<String, String> parameters,
     Map<String, String> tags,
     Launch launch,
@@ -44,15 +46,31 @@ public record RunInfoData(
     targets = List.copyOf(targets);
     load = List.copyOf(load);
     lock = List.copyOf(lock);
-    only = List.copyOf(only);
+    settings = new Settings(settings).given();
     parameters = Map.copyOf(parameters);
     tags = Map.copyOf(tags);
     drones = List.copyOf(drones);
   }
 
-  /**
-   * Returns a builder with the required values set. The scales are 1; the rest is empty or zero.
-   */
+  @Override
+  @DerivedProperty
+  public double scale() {
+    return Settings.of(this).get(Setting.SCALE);
+  }
+
+  @Override
+  @DerivedProperty
+  public double pauseScale() {
+    return Settings.of(this).get(Setting.PAUSE_SCALE);
+  }
+
+  @Override
+  @DerivedProperty
+  public List<String> only() {
+    return Settings.of(this).get(Setting.ONLY);
+  }
+
+  /** Returns a builder with the required values set; the rest is empty or zero. */
   public static RunInfoDataBuilder builder(String runId, String plan) {
     return RunInfoDataBuilder.builder()
         .runId(runId)
@@ -62,8 +80,6 @@ public record RunInfoData(
         .launch(Launch.by(Launch.Tool.LIBRARY))
         .startedAt(Instant.EPOCH)
         .planned(Duration.ZERO)
-        .scale(1)
-        .pauseScale(1)
         .note("")
         .maxLag(Duration.ZERO)
         .orcaVersion("")

@@ -1,11 +1,13 @@
 package io.orcastrike.cli;
 
 import io.orcastrike.cli.option.Configuration;
+import io.orcastrike.result.internal.Setting;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.OptionSpec;
@@ -36,7 +38,7 @@ final class HelpGroups {
                   + " min-difference"),
           new Group(
               "Adjust or debug a run",
-              "only pause-scale seed max-lag http-log request-log check-from iteration"),
+              adjustments() + " seed max-lag http-log request-log check-from iteration"),
           new Group(
               "Limit what a drone runs", "target max-rate max-users drone-max-duration trust"),
           new Group("Run a drone as a service", "runs run-within finish-within alive"),
@@ -56,6 +58,15 @@ final class HelpGroups {
   private record Group(String heading, String names) {}
 
   private HelpGroups() {}
+
+  /** The scale is a main option. */
+  private static String adjustments() {
+    return Setting.ALL.stream()
+        .filter(it -> !it.equals(Setting.SCALE))
+        .map(Setting::key)
+        .sorted()
+        .collect(Collectors.joining(" "));
+  }
 
   /** Applies to the root command and to the commands that it has now. */
   static void install(CommandLine root) {

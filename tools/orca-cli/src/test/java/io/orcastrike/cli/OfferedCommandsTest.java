@@ -14,6 +14,8 @@ import io.orcastrike.cli.option.ProbeOptions;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.Setting;
+import io.orcastrike.result.internal.Settings;
 import io.orcastrike.result.internal.wording.NextSteps;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -149,7 +151,11 @@ class OfferedCommandsTest {
 
   private static NextSteps steps(Launch launch) {
     return new NextSteps(
-        RunInfoData.toBuilder(Examples.INFO).scale(0.5).seed(7).launch(launch).build());
+        RunInfoData.toBuilder(Examples.INFO)
+            .settings(Settings.USUAL.with(Setting.SCALE, 0.5).given())
+            .seed(7)
+            .launch(launch)
+            .build());
   }
 
   private Launch launch(String command) throws CliException {

@@ -1,7 +1,6 @@
 package io.orcastrike.report.compare;
 
-import io.orcastrike.api.internal.Formats;
-import io.orcastrike.report.internal.format.SelectionWords;
+import io.orcastrike.report.internal.parameter.RunLoad;
 import io.orcastrike.report.internal.redirect.RedirectChanges;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunInfo;
@@ -9,6 +8,8 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.Setting;
+import io.orcastrike.result.internal.Settings;
 import io.orcastrike.result.internal.wording.ThresholdResults;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,14 +36,17 @@ record ComparedRuns(
 
   /** Returns the reasons that rule out any comparison. */
   List<String> mismatches() {
-    return Stream.of(
-            mismatch("plans", info -> '"' + info.plan() + '"'),
-            mismatch("pause scales", info -> Formats.exact(info.pauseScale())),
-            mismatch("selections", info -> SelectionWords.of(info.only())),
-            Optional.of("a smoke run is too short and small to be compared")
-                .filter(_ -> all().anyMatch(run -> run.info().isSmoke())))
-        .flatMap(Optional::stream)
-        .toList();
+    List<String> found = new ArrayList<>();
+    mismatch("plans", info -> '"' + info.plan() + '"').ifPresent(found::add);
+    for (Setting<?> it : Setting.ALL) {
+      if (it.compared() == Setting.Compared.MUST_MATCH) {
+        mismatch(it.label() + "s", info -> Settings.of(info).words(it)).ifPresent(found::add);
+      }
+    }
+    if (all().anyMatch(run -> run.info().isSmoke())) {
+      found.add("a smoke run is too short and small to be compared");
+    }
+    return found;
   }
 
   private Optional<String> mismatch(String what, Function<RunInfo, String> setting) {
@@ -72,13 +76,17 @@ record ComparedRuns(
   /** Returns the reasons to doubt that the runs of a side belong together. */
   List<String> doubtsOfSides() {
     List<String> doubts = new ArrayList<>();
-    if (!SetupDifferences.haveOneLoad(earlier) || !SetupDifferences.haveOneLoad(later)) {
+    if (hasMixedLoads(earlier) || hasMixedLoads(later)) {
       doubts.add(ComparisonWording.MIXED_LOADS);
     }
     if (later.stream().map(run -> run.verdict() == Verdict.FAILED).distinct().count() > 1) {
       doubts.add(ComparisonWording.MIXED_VERDICTS);
     }
     return doubts;
+  }
+
+  private static boolean hasMixedLoads(List<RunReport> side) {
+    return side.stream().map(RunLoad::apartFromParameters).distinct().count() > 1;
   }
 
   /** Tells whether an earlier run and all later ones are {@linkplain #isSound sound}. */

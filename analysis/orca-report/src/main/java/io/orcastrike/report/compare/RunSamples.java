@@ -4,6 +4,7 @@ import io.orcastrike.api.Selector;
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.Subjects;
+import io.orcastrike.report.internal.parameter.RunLoad;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.DistributionBuilder;
@@ -278,7 +279,7 @@ final class RunSamples {
     double others = other.load(scenario, WorkloadResult::plannedArrivalRate);
     return Math.abs(rate - others) <= SAME_RATE * Math.max(rate, others)
         && ((hasOnlyArrivals(scenario) && other.hasOnlyArrivals(scenario))
-            || SetupDifferences.sameOrders(report, other.report, ignoredParameters));
+            || RunLoad.isSame(report, other.report, ignoredParameters));
   }
 
   boolean hasOnlyArrivals(String scenario) {

@@ -2,12 +2,13 @@ package io.orcastrike.report.compare;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison.Difference;
-import io.orcastrike.report.internal.format.SelectionWords;
 import io.orcastrike.report.internal.parameter.ComparedParameters;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.Setting;
+import io.orcastrike.result.internal.Settings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,24 +26,8 @@ final class SetupDifferences {
 
   private SetupDifferences() {}
 
-  /** Tells whether both runs had the same scale, duration and parameters. */
-  static boolean sameOrders(RunReport before, RunReport after, Set<String> ignored) {
-    return before.info().scale() == after.info().scale()
-        && before.info().planned().equals(after.info().planned())
-        && parameters(before, ignored).equals(parameters(after, ignored));
-  }
-
   static Map<String, String> parameters(RunReport run, Set<String> ignored) {
     return ComparedParameters.of(run.info(), ignored);
-  }
-
-  /** Tells whether runs had the same scale, duration and workloads. */
-  static boolean haveOneLoad(List<RunReport> runs) {
-    return runs.stream()
-            .map(run -> List.of(run.info().scale(), run.info().planned(), names(run)))
-            .distinct()
-            .count()
-        == 1;
   }
 
   static List<Difference> differences(RunReport before, RunReport after, Set<String> ignored) {
@@ -53,9 +38,9 @@ final class SetupDifferences {
     add(found, "test", first.test(), second.test());
     addFiles(found, first.lock(), second.lock());
     addEach(found, "parameter ", parameters(before, ignored), parameters(after, ignored));
-    add(found, "scale", first.scale() + "", second.scale() + "");
-    add(found, "pause scale", first.pauseScale() + "", second.pauseScale() + "");
-    add(found, "selection", SelectionWords.of(first.only()), SelectionWords.of(second.only()));
+    for (Setting<?> it : Setting.ALL) {
+      add(found, it.label(), Settings.of(first).words(it), Settings.of(second).words(it));
+    }
     add(found, "planned", seconds(first), seconds(second));
     add(found, "workloads", names(before), names(after));
 

@@ -4,6 +4,7 @@ import static io.orcastrike.api.internal.Formats.threeDigits;
 
 import io.orcastrike.api.Selector;
 import io.orcastrike.report.internal.format.Subjects;
+import io.orcastrike.report.internal.parameter.RunLoad;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
@@ -106,7 +107,7 @@ final class Shortfalls {
     // Different settings may make the same number of users pause for longer, so compare their
     // request rates. With equal settings, a lower rate is the target's fault, and ChangeDetector
     // reports it as lower throughput.
-    if (load.isRate() || SetupDifferences.sameOrders(before, after, ignoredParameters)) {
+    if (load.isRate() || RunLoad.isSame(before, after, ignoredParameters)) {
       return false;
     }
     EventRate earlier = was.requestRate(workload);

@@ -10,6 +10,7 @@ import io.orcastrike.report.internal.answer.ConclusionAnswer;
 import io.orcastrike.report.internal.file.AtomicFile;
 import io.orcastrike.report.internal.file.ReportMapper;
 import io.orcastrike.report.internal.file.StatsIndex;
+import io.orcastrike.report.internal.file.StoredWarnings;
 import io.orcastrike.report.internal.text.TerminalText;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunOutcome;
@@ -99,8 +100,8 @@ public final class ResultJson {
   /**
    * Reads how a run ended. The report equals the written one, except that unpaired surrogates in
    * names become question marks. The result of an earlier release is converted, and what that
-   * release did not record is empty. Unknown fields are ignored. An unknown constant, or an unknown
-   * kind of fault or remark, is an error.
+   * release did not record is empty. Unknown fields are ignored, and an unknown warning is read as
+   * a {@link io.orcastrike.result.Fault.Message}. Any other unknown kind or constant is an error.
    *
    * @throws IOException if there is no such file, or it does not fit into the heap, or holds no
    *     result of this or an earlier release; the message says what is wrong, and where
@@ -157,6 +158,7 @@ public final class ResultJson {
   /** Reads a result of any release, or says what is wrong with the file. */
   private static Conclusion converted(Path file) throws IOException {
     JsonNode document = document(file);
+    StoredWarnings.replaceUnknown(document);
     try {
       return new Conclusion(
           ReportMapper.JSON.treeToValue(document, RunReport.class),

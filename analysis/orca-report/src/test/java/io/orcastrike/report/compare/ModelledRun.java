@@ -12,6 +12,8 @@ import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.Setting;
+import io.orcastrike.result.internal.Settings;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -212,9 +214,12 @@ final class ModelledRun {
     RunInfo info =
         RunInfoData.builder("run", "shop")
             .planned(Duration.ofSeconds((long) planned))
-            .scale(scale)
-            .pauseScale(pauseScale)
-            .only(only)
+            .settings(
+                Settings.USUAL
+                    .with(Setting.SCALE, scale)
+                    .with(Setting.PAUSE_SCALE, pauseScale)
+                    .with(Setting.ONLY, only)
+                    .given())
             .parameters(parameters)
             .build();
     return RunReportData.builder(info, Verdict.PASSED)

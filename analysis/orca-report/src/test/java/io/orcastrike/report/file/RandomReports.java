@@ -40,6 +40,8 @@ import io.orcastrike.result.internal.LoadPeriod;
 import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.Setting;
+import io.orcastrike.result.internal.Settings;
 import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import io.orcastrike.result.internal.SlowStepData;
 import io.orcastrike.result.internal.StatsData;
@@ -210,7 +212,7 @@ final class RandomReports {
         .startedAt(Instant.ofEpochSecond(whole() >> 30, random.nextInt(1_000_000_000)))
         .planned(Duration.ofNanos(random.nextLong(1L << 52)))
         .seed(random.nextLong())
-        .scale(random.nextDouble() * 10)
+        .settings(Settings.USUAL.with(Setting.SCALE, random.nextDouble() * 10).given())
         .parameters(map(this::text))
         .tags(map(this::text))
         .peak(Load.NONE.with(2.5, 3))
@@ -335,6 +337,7 @@ final class RandomReports {
       case "double" -> random.nextDouble();
       case "Duration" -> time();
       case "OptionalInt" -> OptionalInt.of(few());
+      case "OptionalDouble" -> OptionalDouble.of(random.nextDouble());
       case "OptionalLong" -> OptionalLong.of(whole());
       case "ThresholdResult" -> threshold(0);
       case "AffectedWrites" -> writes(OptionalLong.of(whole()));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.report.internal.file.ReportMapper;
 import io.orcastrike.result.AffectedWrites;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
@@ -14,6 +15,7 @@ import io.orcastrike.result.internal.LoadPeriod;
 import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.StatsData;
+import io.orcastrike.result.internal.wording.FaultWording;
 import io.orcastrike.shaded.jackson.core.JsonPointer;
 import io.orcastrike.shaded.jackson.databind.JsonNode;
 import io.orcastrike.shaded.jackson.databind.node.ObjectNode;
@@ -123,7 +125,7 @@ class ResultJsonTest {
     "/thresholds/0, kind, thresholds.[].kind, value",
     "/drones/0, state, drones.[].state, value",
     "/faults/2, topic, faults.[].topic, value",
-    "/faults/2, kind, faults.[], kind",
+    "/faults/0, kind, faults.[], kind",
     "/thresholds/0/remark, kind, thresholds.[].remark, kind"
   })
   void namesTheOrcaThatWroteAnUnknownConstantOrKind(
@@ -138,6 +140,28 @@ class ResultJsonTest {
             "invalid result at \"%s\": unknown %s LATER; read the unmodified file with Orca 7.1.0,"
                 + " which wrote it: %s",
             path, what, folder.resolve("result.json"));
+  }
+
+  @Test
+  void readsALaterWarningAsAMessage() throws IOException {
+    List<Fault> faults =
+        List.of(
+            new Fault.DuplicateReplies(9),
+            new Fault.DroneFrozen("north", 0.6),
+            new Fault.NoSteps("a"));
+    RunReport written = RunReportData.toBuilder(Reports.full()).faults(faults).build();
+    JsonNode later = ReportMapper.JSON.readTree(ResultJson.text(written));
+    later.get("faults").forEach(fault -> ((ObjectNode) fault).put("kind", "Later"));
+
+    RunReport read = read(later.toString());
+
+    assertThat(read.faults()).hasOnlyElementsOfType(Fault.Message.class);
+    assertThat(read.faults(Fault.Message.class))
+        .map(Fault.Message::topic)
+        .containsExactly(Fault.Topic.SERVICE, Fault.Topic.LAG, Fault.Topic.TEST);
+    assertThat(read.faults(Fault.Message.class).getFirst().text())
+        .isEqualTo(FaultWording.ALONE.sentence(faults.getFirst()).inFull());
+    assertThat(read.warnings()).hasSameSizeAs(written.warnings());
   }
 
   @Test
@@ -182,7 +206,7 @@ class ResultJsonTest {
   @Test
   void writesKeyFieldsFirst() throws IOException {
     JsonNode json = document();
-    assertThat(json.get("schema").asText()).isEqualTo("orca.result/13");
+    assertThat(json.get("schema").asText()).isEqualTo("orca.result/14");
     assertThat(json.get("verdict").asText()).isEqualTo("FAILED");
     assertThat(json.get("exitCode").asInt()).isEqualTo(99);
     assertThat(json.at("/totals/dropped/limit").asInt()).isEqualTo(1);
@@ -292,7 +316,7 @@ class ResultJsonTest {
 
     assertThatThrownBy(() -> read(earlier.toString()))
         .hasMessageStartingWith(
-            "unsupported schema (expected \"orca.result/13\", found \"orca.result/3\"")
+            "unsupported schema (expected \"orca.result/14\", found \"orca.result/3\"")
         .hasMessageContaining("not comparable");
   }
 

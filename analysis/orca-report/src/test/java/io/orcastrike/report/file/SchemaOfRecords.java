@@ -10,6 +10,7 @@ import io.orcastrike.report.internal.file.ReportMapper;
 import io.orcastrike.report.internal.file.StatsIndex;
 import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.Distribution;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.CustomValuesData;
@@ -161,7 +162,17 @@ final class SchemaOfRecords {
       ((ObjectNode) record.get("properties")).putObject("kind").put("const", kind.getSimpleName());
       kinds.add(record);
     }
+    if (sealed == Fault.class) {
+      kinds.add(laterWarning());
+    }
     return node;
+  }
+
+  private ObjectNode laterWarning() throws IOException {
+    ObjectNode warning = object(Fault.Message.class);
+    ArrayNode known = warning.withObject("/properties/kind/not").putArray("enum");
+    ReportMapper.kinds(Fault.class).forEach(kind -> known.add(kind.getSimpleName()));
+    return warning.put("description", "a warning that a later release has added");
   }
 
   private String distribution(Class<?> owner) {
@@ -231,6 +242,9 @@ final class SchemaOfRecords {
         means = means.replace("microseconds", "milliseconds"); // the unit of the file's figures
       }
       properties.set(property.getName(), means.isEmpty() ? type : type.put("description", means));
+    }
+    if (Fault.Warning.class.isAssignableFrom(record)) {
+      properties.putIfAbsent("text", type(String.class).put("description", "as a sentence"));
     }
     require(node, properties);
     return node;

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.leader;
 
-import java.util.function.BiFunction;
 import io.orcastrike.api.FinishedRun;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
@@ -30,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

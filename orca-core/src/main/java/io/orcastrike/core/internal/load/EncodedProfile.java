@@ -14,7 +14,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link LoadProfile} as journals hold it and digests hash it. Exactly one of the first three components is set.
+ * A {@link LoadProfile} as journals hold it and digests hash it. Exactly one of the first three
+ * components is set.
  *
  * <p>Immutable.
  */

@@ -16,7 +16,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link Threshold} as messages and journals hold it, and as digests hash it. What a threshold does not have is null.
+ * A {@link Threshold} as messages and journals hold it, and as digests hash it. What a threshold
+ * does not have is null.
  *
  * <p>Immutable.
  *

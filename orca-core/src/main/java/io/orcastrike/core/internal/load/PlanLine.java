@@ -1,13 +1,13 @@
 package io.orcastrike.core.internal.load;
 
-import java.lang.reflect.RecordComponent;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import static java.util.stream.Collectors.joining;
 
+import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A part of a plan on which a leader and its drones must agree.
@@ -21,7 +21,8 @@ public record PlanLine(String text, String values) {
   /**
    * Creates a line.
    *
-   * @param values strings, numbers, booleans, constants, durations, and lists, optionals or records of these
+   * @param values strings, numbers, booleans, constants, durations, and lists, optionals or records
+   *     of these
    */
   public static PlanLine of(String text, Object... values) {
     return new PlanLine(text, encode(List.of(values)));
@@ -32,7 +33,10 @@ public record PlanLine(String text, String values) {
     return switch (value) {
       case null -> "";
       case Record record ->
-          encode(Stream.of(record.getClass().getRecordComponents()).map(it -> read(it, record)).toList());
+          encode(
+              Stream.of(record.getClass().getRecordComponents())
+                  .map(it -> read(it, record))
+                  .toList());
       case String string -> string.length() + ":" + string;
       case Number number -> number.toString();
       case Boolean flag -> flag.toString();

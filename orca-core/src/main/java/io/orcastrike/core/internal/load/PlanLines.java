@@ -1,18 +1,11 @@
 package io.orcastrike.core.internal.load;
 
-import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Inspection;
-import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Ledger;
-import io.orcastrike.api.LoadProfile;
-import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
-import io.orcastrike.api.Stage;
-import io.orcastrike.api.Statistic;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.api.Users;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
 import io.orcastrike.api.internal.Formats;
@@ -91,5 +84,4 @@ final class PlanLines {
     String text = "the schedule of " + schedule.name();
     lines.add(PlanLine.of(text, "schedule", planned.stream().boxed().toList(), due));
   }
-
 }

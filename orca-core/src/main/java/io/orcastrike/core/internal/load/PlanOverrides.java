@@ -5,6 +5,8 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Workload;
+import io.orcastrike.result.internal.Setting;
+import io.orcastrike.result.internal.Settings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,32 +18,32 @@ import java.util.Optional;
  * <p>Immutable.
  *
  * @param seed of everything random
- * @param scale by which every load is multiplied
- * @param pauseScale by which every pause is multiplied
  * @param maxDuration when every load ends at the latest
  * @param steady the load instead of the plan's own; empty: as planned
  * @param thresholds instead of the plan's own; none: as planned
- * @param only the names of the workloads and scenarios that run; none: all
  * @param isSmoke whether checks count in the warm-up too, which may be all of a smoke run
  */
 public record PlanOverrides(
     long seed,
-    double scale,
-    double pauseScale,
+    Settings settings,
     Optional<Duration> maxDuration,
     Optional<SteadyLoad> steady,
     List<Threshold> thresholds,
-    List<String> only,
     boolean isSmoke) {
-  /** Copies the lists. */
+  /** Copies the list. */
   public PlanOverrides {
     thresholds = List.copyOf(thresholds);
-    only = List.copyOf(only);
   }
 
   /** Creates overrides that keep the plan's pauses, load and thresholds. */
   public PlanOverrides(long seed, double scale, Optional<Duration> maxDuration) {
-    this(seed, scale, 1, maxDuration, Optional.empty(), List.of(), List.of(), false);
+    this(
+        seed,
+        Settings.USUAL.with(Setting.SCALE, scale),
+        maxDuration,
+        Optional.empty(),
+        List.of(),
+        false);
   }
 
   /**

@@ -1,8 +1,6 @@
 package io.orcastrike.core.internal.load;
 
-import java.util.stream.Collectors;
 import io.orcastrike.api.Inspection;
-import io.orcastrike.api.InvalidPlanException;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
@@ -15,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,8 +108,8 @@ public final class PlanPart {
   }
 
   /**
-   * Returns the plan with other workloads and thresholds, unchecked. A disruption goes with the threshold on
-   * its recovery, and the thresholds that apply during it go with the disruption.
+   * Returns the plan with other workloads and thresholds, unchecked. A disruption goes with the
+   * threshold on its recovery, and the thresholds that apply during it go with the disruption.
    */
   Plan with(List<Workload> workloads, List<Threshold> thresholds) {
     Inspection.Parts all = Inspection.parts(whole);

@@ -8,6 +8,7 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Workload;
 import io.orcastrike.api.internal.LeakNames;
 import io.orcastrike.core.internal.load.Schedule.Timing;
+import io.orcastrike.result.internal.Setting;
 import io.orcastrike.result.internal.period.ExcusedPeriods;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -83,18 +84,19 @@ public final class RunPlan {
    * @throws io.orcastrike.api.InvalidPlanException if its thresholds do not
    */
   public static RunPlan of(@Nullable Plan plan, PlanOverrides overrides, ClassLoader tests) {
-    PlanPart part = new PlanPart(plan, overrides.only());
+    PlanPart part = new PlanPart(plan, overrides.settings().get(Setting.ONLY));
     Inspection.check(overrides.of(part));
     return of(part, overrides, tests, SetUpRows.assumed(part.whole()));
   }
 
   /**
    * Applies overrides that a leader has accepted, to a plan whose rows from {@code setUp} are
-   * known. The rules for plans are not applied again, since the leader may be of an earlier release.
+   * known. The rules for plans are not applied again, since the leader may be of an earlier
+   * release.
    */
   public static RunPlan of(
       @Nullable Plan plan, PlanOverrides overrides, ClassLoader tests, SetUpRows made) {
-    return of(new PlanPart(plan, overrides.only()), overrides, tests, made);
+    return of(new PlanPart(plan, overrides.settings().get(Setting.ONLY)), overrides, tests, made);
   }
 
   private static RunPlan of(

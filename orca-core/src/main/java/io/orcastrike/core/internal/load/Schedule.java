@@ -7,6 +7,7 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Users;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
+import io.orcastrike.result.internal.Setting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,7 @@ public final class Schedule {
   private final Grace grace;
   private final long seed;
   private final double scale;
+  private final double pauseScale;
   private final ScenarioMix mix;
   private final Feeders feeders;
   private final Optional<UserCurve> userCurve;
@@ -101,7 +103,8 @@ public final class Schedule {
             && overrides.steady().filter(load -> load.journey().isPositive()).isPresent();
     this.grace = grace(left);
     this.seed = Seeds.named(overrides.seed(), workload.name());
-    this.scale = overrides.scale();
+    this.scale = overrides.settings().get(Setting.SCALE);
+    this.pauseScale = overrides.settings().get(Setting.PAUSE_SCALE);
     this.mix =
         earlier == null
             ? new ScenarioMix(workload.scenarios(), Seeds.named(seed, "mix"))
@@ -137,8 +140,8 @@ public final class Schedule {
       Function<Feeder<?>, List<?>> rowsOf,
       Map<Feeder<?>, Long> taken) {
     long seed = Seeds.named(Seeds.named(overrides.seed(), workload.name()), "rows");
-    int users =
-        UserCurve.of(workload.profile(), overrides.scale()).map(UserCurve::maxUsers).orElse(0);
+    double scale = overrides.settings().get(Setting.SCALE);
+    int users = UserCurve.of(workload.profile(), scale).map(UserCurve::maxUsers).orElse(0);
     Feeders feeders = Feeders.of(workload, seed, users, rowsOf, taken);
     Schedule schedule =
         new Schedule(workload, overrides, Timing.AT_ONCE, feeders, usersBefore, null);
@@ -292,8 +295,7 @@ public final class Schedule {
 
   /** Returns how long a pause that the test asks for lasts in this run. */
   public Duration pause(Duration asked) {
-    double factor = overrides.pauseScale();
-    return factor == 1 ? asked : Duration.ofNanos(Math.round(asked.toNanos() * factor));
+    return pauseScale == 1 ? asked : Duration.ofNanos(Math.round(asked.toNanos() * pauseScale));
   }
 
   /**

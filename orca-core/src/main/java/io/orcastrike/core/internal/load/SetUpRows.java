@@ -130,7 +130,7 @@ public final class SetUpRows {
   }
 
   /** Returns {@link #blank} rows that do not run out, for the time before {@code setUp}. */
-  static SetUpRows assumed(Plan plan) {
+  public static SetUpRows assumed(Plan plan) {
     Map<String, Integer> counts = new HashMap<>();
     feeders(plan).keySet().forEach(name -> counts.put(name, Integer.MAX_VALUE));
     return blank(counts);

@@ -17,7 +17,8 @@ public final class JournalMigrations {
               JournalMigrations::to35,
               JournalMigrations::to36,
               JournalMigrations::to37,
-              JournalMigrations::to38));
+              JournalMigrations::to38,
+              JournalMigrations::to39));
 
   private JournalMigrations() {}
 
@@ -68,6 +69,10 @@ public final class JournalMigrations {
         }
       }
     }
+  }
+
+  private static void to39(ObjectNode entry) {
+    SettingsOfFormat13.convert(entry.at("/settings/overrides"));
   }
 
   private static void addSuspicion(JsonNode redirects) {

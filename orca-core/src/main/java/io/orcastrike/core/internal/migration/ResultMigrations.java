@@ -19,13 +19,15 @@ public final class ResultMigrations {
               ResultMigrations::to10,
               ResultMigrations::unchanged,
               ResultMigrations::unchanged,
-              ResultMigrations::unchanged));
+              ResultMigrations::unchanged,
+              ResultMigrations::to14));
 
   public static final Migrations HISTORY =
       new Migrations(
           9,
           List.of(
               SecretsOfFormat9::maskRecord,
+              ResultMigrations::unchanged,
               ResultMigrations::unchanged,
               ResultMigrations::unchanged,
               ResultMigrations::unchanged));
@@ -52,7 +54,12 @@ public final class ResultMigrations {
     }
   }
 
-  /** Formats 11 to 13 add only what may be missing. */
+  private static void to14(ObjectNode result) {
+    SettingsOfFormat13.convert(result.path("info"));
+    SettingsOfFormat13.convert(result.at("/baseline/reference/info"));
+  }
+
+  /** The next format adds only what may be missing. */
   private static void unchanged(ObjectNode document) {}
 
   private static void reportTo10(ObjectNode report) {

@@ -35,7 +35,7 @@ public final class CodecWarmUp {
             .rowsDigest("")
             .test("")
             .parameters(Map.of("", ""))
-            .overrides(new EncodedOverrides(0, 1, 1, 0, 0, 0, 0, 0, List.of(), List.of(), false))
+            .overrides(new EncodedOverrides(0, Map.of(), 0, 0, 0, 0, 0, List.of(), false))
             .min(1)
             .max(1)
             .build(),

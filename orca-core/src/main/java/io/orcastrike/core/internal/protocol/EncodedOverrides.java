@@ -3,8 +3,10 @@ package io.orcastrike.core.internal.protocol;
 import io.orcastrike.core.internal.load.EncodedThreshold;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.SteadyLoad;
+import io.orcastrike.result.internal.Settings;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -19,25 +21,22 @@ import java.util.Optional;
  * @param journeyMillis the time to hold it before it is measured
  * @param holdMillis the time to measure it
  * @param thresholds replacements for the plan's thresholds; empty to keep them
- * @param only the names of the workloads and scenarios that run; none: all
  * @param isSmoke whether checks count in the warm-up too
  */
 public record EncodedOverrides(
     long seed,
-    double scale,
-    double pauseScale,
+    Map<String, List<String>> settings,
     long maxDurationMillis,
     double steadyRate,
     long settleMillis,
     long journeyMillis,
     long holdMillis,
     List<EncodedThreshold> thresholds,
-    List<String> only,
     boolean isSmoke) {
-  /** Copies the lists. */
+  /** Copies the collections. */
   public EncodedOverrides {
     thresholds = List.copyOf(thresholds);
-    only = List.copyOf(only);
+    settings = new Settings(settings).given();
   }
 
   /** Encodes a run's overrides. */
@@ -45,15 +44,13 @@ public record EncodedOverrides(
     Optional<SteadyLoad> steady = overrides.steady();
     return new EncodedOverrides(
         overrides.seed(),
-        overrides.scale(),
-        overrides.pauseScale(),
+        overrides.settings().given(),
         overrides.maxDuration().map(Duration::toMillis).orElse(0L),
         steady.map(SteadyLoad::amount).orElse(0.0),
         steady.map(load -> load.settle().toMillis()).orElse(0L),
         steady.map(load -> load.journey().toMillis()).orElse(0L),
         steady.map(load -> load.hold().toMillis()).orElse(0L),
         overrides.thresholds().stream().map(EncodedThreshold::of).toList(),
-        overrides.only(),
         overrides.isSmoke());
   }
 
@@ -65,8 +62,7 @@ public record EncodedOverrides(
   public PlanOverrides decode() {
     return new PlanOverrides(
         seed,
-        scale,
-        pauseScale,
+        new Settings(settings).requireKnown(),
         maxDurationMillis == 0
             ? Optional.empty()
             : Optional.of(Duration.ofMillis(maxDurationMillis)),
@@ -79,7 +75,6 @@ public record EncodedOverrides(
                     Duration.ofMillis(journeyMillis),
                     Duration.ofMillis(holdMillis))),
         thresholds.stream().map(EncodedThreshold::decode).toList(),
-        only,
         isSmoke);
   }
 }

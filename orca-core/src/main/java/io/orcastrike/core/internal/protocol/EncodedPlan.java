@@ -1,8 +1,5 @@
 package io.orcastrike.core.internal.protocol;
 
-import java.util.Optional;
-import io.orcastrike.core.internal.load.EncodedProfile;
-import io.orcastrike.core.internal.load.EncodedThreshold;
 import io.orcastrike.api.Feeder;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Ledger;
@@ -11,9 +8,12 @@ import io.orcastrike.api.Row;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
+import io.orcastrike.core.internal.load.EncodedProfile;
+import io.orcastrike.core.internal.load.EncodedThreshold;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;

@@ -1,8 +1,10 @@
 package io.orcastrike.core.internal.settings;
 
 import io.orcastrike.api.internal.ParameterNames;
+import io.orcastrike.result.internal.Setting;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -27,18 +29,23 @@ public final class IgnoredSettings {
           "orca.keptRuns",
           "orca.shutdownTimeout");
 
+  private static final List<String> OF_THE_TABLE =
+      Setting.ALL.stream().map(it -> it.key().toUpperCase(Locale.ROOT).replace('-', '_')).toList();
+
   /** The variables that configure a run. Those of drones and servers are often set machine-wide. */
   private static final Pattern OF_A_RUN =
       Pattern.compile(
           "ORCA_(ARGS|BASELINE.*|CONFIG|DATABASE|DRONES|HTTP_LOG|JSON|JVM.*|LIVE.*|MAX_(DRONES|DURATION|LAG)"
-              + "|METRICS.*|MIN_.+|NOTE|ON_LOSS|ONLY|OTLP|OUT|PAUSE_SCALE|PROMETHEUS|QUORUM|SCALE|SEED|SINK.*"
-              + "|SKIP|SMOKE.*|TAG_.+|TEST|THRESHOLD|TRACE_URL)");
+              + "|METRICS.*|MIN_.+|NOTE|ON_LOSS|OTLP|OUT|PROMETHEUS|QUORUM|SEED|SINK.*"
+              + "|SKIP|SMOKE.*|TAG_.+|TEST|THRESHOLD|TRACE_URL|"
+              + String.join("|", OF_THE_TABLE)
+              + ")");
 
-  /** The variables to suggest for a typo. None is short, since ORCA_NODE hardly means ORCA_NOTE. */
+  /** More variables to suggest for a typo. */
   private static final String SUGGESTED =
       "BASELINE BASELINE_ACCEPT BASELINE_IGNORE BASELINE_READ_ONLY CONFIG DATABASE DRONES HTTP_LOG"
-          + " MAX_DRONES MAX_DURATION MAX_LAG METRICS MIN_CHANGE MIN_DIFFERENCE PAUSE_SCALE PLUGINS"
-          + " PROMETHEUS QUORUM REQUEST_LOG SCALE SMOKE THRESHOLD TRACE_URL";
+          + " MAX_DRONES MAX_DURATION MAX_LAG METRICS MIN_CHANGE MIN_DIFFERENCE PLUGINS"
+          + " PROMETHEUS QUORUM REQUEST_LOG SMOKE THRESHOLD TRACE_URL";
 
   private IgnoredSettings() {}
 
@@ -59,7 +66,10 @@ public final class IgnoredSettings {
 
   /** Suggests the variable that is one typo away. */
   private static String hint(String name) {
-    Stream<String> known = Stream.of(SUGGESTED.split(" ")).map("ORCA_"::concat);
+    Stream<String> known =
+        Stream.concat(Stream.of(SUGGESTED.split(" ")), OF_THE_TABLE.stream())
+            .filter(it -> it.length() > 4) // ORCA_NODE hardly means ORCA_NOTE
+            .map("ORCA_"::concat);
     return Stream.concat(known, Stream.of(name.replaceFirst("_[^_]+_", "_PARAM_")))
         .filter(meant -> !meant.equals(name) && name.startsWith("ORCA_"))
         .filter(meant -> shortened(name).anyMatch(it -> shortened(meant).anyMatch(it::equals)))

@@ -35,50 +35,27 @@ public record ReportedFault(RunReport report, Fault fault, List<Fault> faults) {
     static Part of(Fault fault) {
       return switch (fault) {
         case Fault.ThresholdNotPassed _ -> LIMIT;
-        case Fault.EndedByThreshold _ -> TESTED;
-        case Fault.EndedWithoutUsers _ -> TESTED;
-        case Fault.ThresholdsOmitted _ -> TESTED;
-        case Fault.LoadNotGenerated _ -> TRUST;
-        case Fault.DronesTooBusy _ -> TRUST;
-        case Fault.Disturbance _ -> TRUST;
-        case Fault.CpuLimited _ -> TRUST;
-        case Fault.ThreadsHeld _ -> TRUST;
-        case Fault.ArrivalsDropped _ -> TRUST;
-        case Fault.DronesLost _ -> TRUST;
-        case Fault.DataMissing _ -> TRUST;
-        case Fault.FailuresHidden _ -> TRUST;
+        case Fault.EndedByThreshold _, Fault.EndedWithoutUsers _, Fault.ThresholdsOmitted _ ->
+            TESTED;
+        case Fault.LoadNotGenerated _,
+            Fault.DronesTooBusy _,
+            Fault.CpuLimited _,
+            Fault.ThreadsHeld _,
+            Fault.ArrivalsDropped _,
+            Fault.DronesLost _,
+            Fault.DataMissing _,
+            Fault.FailuresHidden _ ->
+            TRUST;
         case Fault.Decisive _ -> WHY;
         case Fault.CauseUnknown _ -> CAUSE;
         case Fault.DefaultExceeded it ->
             it.threshold().faults().stream().anyMatch(each -> of(each) == TRUST)
                 ? TRUST
                 : DEFAULT_WARNING;
-        case Fault.StepFailed _ -> UNJUDGED;
-        case Fault.IterationsFailed _ -> UNJUDGED;
-        case Fault.CheckFailed _ -> UNJUDGED;
-        case Fault.Slowdown _ -> SERVICE_WARNING;
-        case Fault.Stall _ -> SERVICE_WARNING;
-        case Fault.Hang _ -> SERVICE_WARNING;
-        case Fault.RequestsRedirected _ -> SERVICE_WARNING;
-        case Fault.LoginRefused _ -> SERVICE_WARNING;
-        case Fault.ConnectionsLost _ -> SERVICE_WARNING;
-        case Fault.ConnectionsEnded _ -> SERVICE_WARNING;
-        case Fault.RequestsRetried _ -> SERVICE_WARNING;
-        case Fault.DuplicateReplies _ -> SERVICE_WARNING;
-        case Fault.IterationsInterrupted _ -> WARNING;
-        case Fault.PaceMissed _ -> WARNING;
-        case Fault.UsersLeft _ -> WARNING;
-        case Fault.RowsUsedUp _ -> WARNING;
-        case Fault.DroneApart _ -> WARNING;
-        case Fault.PoolWait _ -> WARNING;
-        case Fault.RequestsQueued _ -> WARNING;
-        case Fault.ScenarioNotRun _ -> WARNING;
-        case Fault.NoSteps _ -> WARNING;
-        case Fault.UnknownExemption _ -> WARNING;
-        case Fault.CallsNotRecorded _ -> WARNING;
-        case Fault.TooManyNames _ -> WARNING;
-        case Fault.SeveralAddresses _ -> WARNING;
-        case Fault.Message it -> it.topic() == Fault.Topic.LAG ? TRUST : WARNING;
+        case Fault.StepFailed _, Fault.IterationsFailed _, Fault.CheckFailed _ -> UNJUDGED;
+        case Fault.Warning it when it.topic() == Fault.Topic.LAG -> TRUST;
+        case Fault.Warning it when it.topic() == Fault.Topic.SERVICE -> SERVICE_WARNING;
+        case Fault.Warning _, Fault.SeveralAddresses _ -> WARNING;
       };
     }
   }

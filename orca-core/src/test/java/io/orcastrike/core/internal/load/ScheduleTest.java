@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
+import io.orcastrike.result.internal.Setting;
+import io.orcastrike.result.internal.Settings;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -95,7 +97,12 @@ class ScheduleTest {
         Plans.of(users(1).hold(ofSeconds(9)).pauseBetween(ofSeconds(1), ofSeconds(3)), _ -> {});
     PlanOverrides overrides =
         new PlanOverrides(
-            seed, 1, pauseScale, Optional.empty(), Optional.empty(), List.of(), List.of(), false);
+            seed,
+            Settings.USUAL.with(Setting.PAUSE_SCALE, pauseScale),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            false);
     Schedule schedule =
         RunPlan.of(plan, overrides, Plan.class.getClassLoader()).schedules().getFirst();
     return LongStream.range(0, 200)

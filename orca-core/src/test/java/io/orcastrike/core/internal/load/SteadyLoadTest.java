@@ -20,6 +20,7 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Users;
+import io.orcastrike.result.internal.Settings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -219,7 +220,6 @@ class SteadyLoadTest {
   }
 
   private static PlanOverrides overrides(Optional<SteadyLoad> load, Threshold... thresholds) {
-    return new PlanOverrides(
-        1, 1, 1, Optional.empty(), load, List.of(thresholds), List.of(), false);
+    return new PlanOverrides(1, Settings.USUAL, Optional.empty(), load, List.of(thresholds), false);
   }
 }

@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.protocol;
 
-import io.orcastrike.core.internal.load.EncodedThreshold;
 import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.LoadProfile.users;
@@ -18,10 +17,13 @@ import io.orcastrike.api.Row;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Workload;
+import io.orcastrike.core.internal.load.EncodedThreshold;
 import io.orcastrike.core.internal.load.LoadDescription;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
+import io.orcastrike.result.internal.Setting;
+import io.orcastrike.result.internal.Settings;
 import io.orcastrike.result.internal.period.ExcusedPeriods.Span;
 import java.util.Collections;
 import java.util.List;
@@ -131,7 +133,13 @@ class EncodedPlanTest {
   private static RunPlan run(Plan plan, String only) {
     List<String> names = only.isEmpty() ? List.of() : List.of(only);
     PlanOverrides overrides =
-        new PlanOverrides(7, 2, 1, Optional.empty(), Optional.empty(), List.of(), names, false);
+        new PlanOverrides(
+            7,
+            Settings.USUAL.with(Setting.SCALE, 2.0).with(Setting.ONLY, names),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            false);
     return RunPlan.of(plan, overrides, EncodedPlanTest.class.getClassLoader());
   }
 }

@@ -10,8 +10,11 @@ import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Threshold.Comparison;
 import io.orcastrike.api.Threshold.Kind;
+import io.orcastrike.core.internal.load.EncodedThreshold;
+import io.orcastrike.core.internal.load.EncodedThresholdBuilder;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -90,17 +93,7 @@ class EncodedThresholdTest {
             .test("")
             .overrides(
                 new EncodedOverrides(
-                    0,
-                    1,
-                    1,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    List.of(EncodedThreshold.of(threshold)),
-                    List.of(),
-                    false))
+                    0, Map.of(), 0, 0, 0, 0, 0, List.of(EncodedThreshold.of(threshold)), false))
             .min(1)
             .max(1)
             .build();

@@ -1,11 +1,11 @@
 package io.orcastrike.core.internal.protocol;
 
-import io.orcastrike.core.internal.load.EncodedThreshold;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.config.DroneInfo;
 import io.orcastrike.core.config.LossPolicy;
 import io.orcastrike.core.internal.load.DisruptionEvent;
+import io.orcastrike.core.internal.load.EncodedThreshold;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.SteadyLoad;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
@@ -17,6 +17,8 @@ import io.orcastrike.result.DisruptionResult;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.TargetMetric;
+import io.orcastrike.result.internal.Setting;
+import io.orcastrike.result.internal.Settings;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -51,13 +53,11 @@ final class Messages {
                 .overrides(
                     new PlanOverrides(
                         Long.MIN_VALUE,
-                        0.5,
-                        0.25,
+                        Settings.USUAL.with(Setting.SCALE, 0.5).with(Setting.ONLY, List.of("buy")),
                         Optional.of(Duration.ofMinutes(1)),
                         Optional.of(
                             new SteadyLoad(1 / 3.0, Duration.ofSeconds(5), Duration.ofSeconds(30))),
                         List.of(Threshold.parse("p95(step pay) < 800 ms")),
-                        List.of("buy"),
                         false))
                 .tags(Map.of("url", HOSTILE))
                 .note(HOSTILE)
@@ -102,8 +102,10 @@ final class Messages {
             .overrides(
                 new EncodedOverrides(
                     Long.MIN_VALUE,
-                    1e-300,
-                    0.25,
+                    Settings.USUAL
+                        .with(Setting.SCALE, 1e-300)
+                        .with(Setting.PAUSE_SCALE, 0.25)
+                        .given(),
                     60_000,
                     1e-300,
                     5_000,
@@ -115,7 +117,6 @@ final class Messages {
                                 .step(HOSTILE)
                                 .below(Duration.ofMillis(800))
                                 .until(Duration.ofMinutes(9)))),
-                    List.of("buy"),
                     false))
             .min(1)
             .max(1_000)

@@ -52,10 +52,10 @@ class PlanDigestTest {
         .as("leaders and drones compare these hashes, so a change raises Header.VERSION")
         .isEqualToIgnoringWhitespace(
             """
-            011445c949d47c0e 068a2f2bba4ec4f8 30ca902c1e379b07 a126a9744800037e 19cbb1d3f1990082
-            7bad0c76b1fb5d33 84d4196410e4a7ae 241d9d9bf9b284c7 9e651d01e2911679 8afb40ca57916df4
-            020b88f5c0b585d8 b65235496025d913 9d987cecfa0fc3bb 1f3e3a8b0f3044b5 8ac718ec78731742
-            c5737dfac61e5327 884fffc2d3f20061 9fc7bf81bb3c43f3 081d7dc90a61b34e 5ad2a0bc65ae3db4
+            011445c949d47c0e 068a2f2bba4ec4f8 9ffa59896483d338 a126a9744800037e 19cbb1d3f1990082
+            7bad0c76b1fb5d33 84d4196410e4a7ae d71d63a6187b4a28 9e651d01e2911679 8afb40ca57916df4
+            f55aadbc0bda57f0 b65235496025d913 9d987cecfa0fc3bb 1f3e3a8b0f3044b5 8293ce80cf59a017
+            c5737dfac61e5327 884fffc2d3f20061 b465b5c544ba01e6 ebb1dff75e412112 4ce267f7acc4536a
             238c4f16551ecb2b
             """);
   }

@@ -2,7 +2,6 @@ package io.orcastrike.report.internal.answer;
 
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.api.internal.Formats;
-import io.orcastrike.report.internal.format.SelectionWords;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.result.Answer;
 import io.orcastrike.result.ConnectionResult;
@@ -13,6 +12,8 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.Setting;
+import io.orcastrike.result.internal.Settings;
 import io.orcastrike.result.internal.wording.AnswerWording;
 import io.orcastrike.result.internal.wording.DisruptionWording;
 import io.orcastrike.result.internal.wording.Period;
@@ -104,7 +105,7 @@ public final class RunAnswer {
     }
     build(info).ifPresent(build -> lines.add("with the test " + build));
     if (!info.only().isEmpty()) {
-      lines.add(SelectionWords.of(info.only()));
+      lines.add(Settings.of(info).words(Setting.ONLY));
     }
     for (Fault omitted : report.faults(Fault.ThresholdsOmitted.class)) {
       lines.add(new ReportedFault(report, omitted).text());

@@ -141,6 +141,7 @@ public final class ReportMapper {
     addOnlyRecord(records, Comparison.CostChange.class);
     addOnlyRecord(records, Comparison.StatementChange.class);
     records.setMixInAnnotation(Deliveries.class, StoredDeliveries.class);
+    StoredWarnings.addTo(records);
     for (Class<?> sealed : List.of(Fault.class, Remark.class)) {
       records.setMixInAnnotation(sealed, ByKind.class);
       kinds(sealed)

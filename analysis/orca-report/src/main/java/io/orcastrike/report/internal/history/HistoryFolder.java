@@ -6,6 +6,7 @@ import static java.util.function.Predicate.not;
 import io.orcastrike.core.internal.migration.ResultMigrations;
 import io.orcastrike.report.file.ResultJson;
 import io.orcastrike.report.internal.file.AtomicFile;
+import io.orcastrike.report.internal.parameter.RunLoad;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.shaded.jackson.annotation.JsonSetter;
 import io.orcastrike.shaded.jackson.annotation.Nulls;

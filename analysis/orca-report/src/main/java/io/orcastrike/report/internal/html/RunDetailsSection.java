@@ -1,8 +1,9 @@
 package io.orcastrike.report.internal.html;
 
-import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.internal.Setting;
+import io.orcastrike.result.internal.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +21,10 @@ final class RunDetailsSection {
     html.term("parameters", pairs(info.parameters()));
     html.term("tags", pairs(info.tags()));
     html.term("note", info.note().isEmpty() ? List.of() : List.of(info.note()));
-    html.term("scale", List.of(Formats.threeDigits(info.scale())));
-    html.term(
-        "pause scale",
-        info.pauseScale() == 1 ? List.of() : List.of(Formats.exact(info.pauseScale())));
+    Settings settings = Settings.of(info);
+    Setting.ALL.stream()
+        .filter(it -> settings.given().containsKey(it.key()))
+        .forEach(it -> html.term(it.label(), List.of(settings.words(it))));
     html.term("seed", List.of(Long.toString(info.seed())));
     html.term("drones", info.drones().stream().limit(200).toList());
     html.term("versions", List.of("Orca " + info.orcaVersion(), "Java " + info.javaVersion()));

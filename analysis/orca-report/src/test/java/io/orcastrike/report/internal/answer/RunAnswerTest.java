@@ -37,6 +37,8 @@ import io.orcastrike.result.internal.IterationTotalsBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.RunReportDataBuilder;
+import io.orcastrike.result.internal.Setting;
+import io.orcastrike.result.internal.Settings;
 import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
@@ -381,7 +383,10 @@ class RunAnswerTest {
             .verdict(Verdict.INVALID)
             .iterationTotals(IterationTotals.ZERO)
             .faults(List.of(new Fault.UsersDelayed("buyers", 0.4)));
-    invalid.info(RunInfoData.toBuilder(invalid.build().info()).scale(0.2).build());
+    invalid.info(
+        RunInfoData.toBuilder(invalid.build().info())
+            .settings(Settings.USUAL.with(Setting.SCALE, 0.2).given())
+            .build());
 
     assertThat(next(invalid)).contains("orca run Shop.java --scale 0.1");
   }

@@ -32,6 +32,8 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RunReportData;
+import io.orcastrike.result.internal.Setting;
+import io.orcastrike.result.internal.Settings;
 import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
@@ -183,13 +185,11 @@ class SteadyRunTest {
             new PlanOverrides(7, 0.5, Optional.of(HOLD)),
             new PlanOverrides(
                 7,
-                1,
-                0.25,
+                Settings.USUAL.with(Setting.PAUSE_SCALE, 0.25).with(Setting.ONLY, List.of("a b")),
                 Optional.empty(),
                 Optional.of(new SteadyLoad(1 / 3.0, SETTLE, Duration.ofMinutes(2), HOLD)),
                 List.of(
                     EASY, Metric.p99().scenario("a b").step("c").below(SETTLE).over(HOLD).abort()),
-                List.of("a b"),
                 false))) {
       Message.Invitation invitation =
           InvitationBuilder.builder()

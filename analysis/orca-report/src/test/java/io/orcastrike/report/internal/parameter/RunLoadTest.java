@@ -1,0 +1,39 @@
+package io.orcastrike.report.internal.parameter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.orcastrike.api.internal.ParameterNames;
+import io.orcastrike.result.internal.Setting;
+import io.orcastrike.result.internal.Settings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class RunLoadTest {
+  /** Any change to this text would start a new history for every user. */
+  @Test
+  void keepsTheTextThatNamesAHistory() {
+    Settings settings = Settings.USUAL.with(Setting.SCALE, 0.5).with(Setting.ONLY, List.of("buy"));
+
+    assertThat(load(settings).canonical()).isEqualTo("[{rate=20}, PT1M30S, 0.5, 1.0, [buy]]");
+  }
+
+  @Test
+  void keepsARunWithALaterSettingApart() {
+    Settings later = new Settings(Map.of("latency", List.of("20")));
+
+    assertThat(load(later).canonical()).isNotEqualTo(load(Settings.USUAL).canonical());
+  }
+
+  private static RunLoad load(Settings settings) {
+    return new RunLoad(Map.of("rate", "20"), Duration.ofSeconds(90), settings, List.of("shop"));
+  }
+
+  @Test
+  void hasOneTextForAllSpellingsOfItsParameters() {
+    assertThat(ParameterNames.normalized(Map.of("RATE", "20", "BASE_URL", "a")))
+        .isEqualTo(ParameterNames.normalized(Map.of("rate", "20", "baseUrl", "a")))
+        .hasToString("{baseurl=a, rate=20}");
+  }
+}
