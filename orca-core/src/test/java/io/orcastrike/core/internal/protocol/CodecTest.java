@@ -95,6 +95,7 @@ class CodecTest {
     boolean isMap =
         node.has("TLS")
             || node.has("200")
+            || node.has("scale")
             || (node.isObject()
                 && node.elements().hasNext()
                 && !node.elements().next().isContainerNode()
@@ -147,6 +148,7 @@ class CodecTest {
                   Set.of(
                               "parameters",
                               "tags",
+                              "settings",
                               "values",
                               "rowCounts",
                               "notReached",
