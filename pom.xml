@@ -136,12 +136,11 @@
     <junit6.version>6.1.3</junit6.version>
     <lettuce.version>7.9.0.RELEASE</lettuce.version>
     <logback.version>1.6.10</logback.version>
-    <!-- The version MIMA targets; its dependencies conflict on it. -->
-    <maven-model.version>3.9.16</maven-model.version>
+    <!-- Not maven.version, which is the Maven that runs the build. -->
+    <maven-libraries.version>3.10.3</maven-libraries.version>
     <micrometer.version>1.18.1</micrometer.version>
     <!-- The version that Micrometer uses. -->
     <prometheus.version>1.10.0</prometheus.version>
-    <mima.version>2.4.48</mima.version>
     <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.4</nullaway.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
@@ -351,16 +350,6 @@
         <version>${commons-logging.version}</version>
       </dependency>
       <dependency>
-        <groupId>eu.maveniverse.maven.mima</groupId>
-        <artifactId>context</artifactId>
-        <version>${mima.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>eu.maveniverse.maven.mima.runtime</groupId>
-        <artifactId>standalone-static</artifactId>
-        <version>${mima.version}</version>
-      </dependency>
-      <dependency>
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
@@ -448,13 +437,13 @@
       </dependency>
       <dependency>
         <groupId>org.apache.maven</groupId>
-        <artifactId>maven-model-builder</artifactId>
-        <version>${maven-model.version}</version>
+        <artifactId>maven-resolver-provider</artifactId>
+        <version>${maven-libraries.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.maven</groupId>
-        <artifactId>maven-resolver-provider</artifactId>
-        <version>${maven-model.version}</version>
+        <artifactId>maven-settings-builder</artifactId>
+        <version>${maven-libraries.version}</version>
       </dependency>
       <dependency>
         <groupId>org.assertj</groupId>

@@ -40,7 +40,7 @@ updates:
       - dependency-name: "com.fasterxml.jackson.core:*"
         update-types: ["version-update:semver-major", "version-update:semver-minor", "version-update:semver-patch"]
 
-      # These follow the library that brings them: the Elasticsearch client, gRPC, Micrometer, MIMA and Kafka.
+      # These follow the library that brings them: the Elasticsearch client, gRPC, Micrometer, Maven and Kafka.
       - dependency-name: org.elasticsearch.client:elasticsearch-rest-client
         update-types: ["version-update:semver-major", "version-update:semver-minor", "version-update:semver-patch"]
       - dependency-name: "com.google.protobuf:*"

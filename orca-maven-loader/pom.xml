@@ -15,18 +15,6 @@
   <name>Orca Maven Loader</name>
   <description>Loads Orca load tests from Maven repositories by their coordinates.</description>
 
-  <licenses>
-    <license>
-      <name>Apache-2.0</name>
-      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
-    </license>
-    <license>
-      <name>EPL-2.0</name>
-      <url>https://www.eclipse.org/legal/epl-2.0/</url>
-      <comments>Applies to the copy of MIMA in the jar. See its META-INF/licenses/maven/RELOCATED.txt.</comments>
-    </license>
-  </licenses>
-
   <properties>
     <module.name>io.orcastrike.maven</module.name>
     <!-- Turkish case rules differ. -->
@@ -38,30 +26,45 @@
       <groupId>io.orcastrike</groupId>
       <artifactId>orca-core</artifactId>
     </dependency>
-    <!-- Relocated into the jar. Optional, so that other modules do not inherit the originals. -->
+    <!--
+      Relocated into the jar. Optional, so that other modules do not inherit the originals. What is excluded
+      is not needed at run time, or duplicates commons-logging, which Spring and many libraries bring.
+    -->
     <dependency>
-      <groupId>eu.maveniverse.maven.mima</groupId>
-      <artifactId>context</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>eu.maveniverse.maven.mima.runtime</groupId>
-      <artifactId>standalone-static</artifactId>
+      <groupId>org.apache.maven</groupId>
+      <artifactId>maven-resolver-provider</artifactId>
       <optional>true</optional>
       <exclusions>
-        <!-- Duplicates the classes of commons-logging, which Spring and many libraries bring. -->
-        <exclusion>
-          <groupId>org.slf4j</groupId>
-          <artifactId>jcl-over-slf4j</artifactId>
-        </exclusion>
-        <!-- These two are not needed at run time, and are not in the jar. -->
         <exclusion>
           <groupId>com.google.errorprone</groupId>
           <artifactId>error_prone_annotations</artifactId>
         </exclusion>
         <exclusion>
+          <groupId>javax.inject</groupId>
+          <artifactId>javax.inject</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.eclipse.sisu</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
           <groupId>org.ow2.asm</groupId>
           <artifactId>asm</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>jcl-over-slf4j</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.maven</groupId>
+      <artifactId>maven-settings-builder</artifactId>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>javax.inject</groupId>
+          <artifactId>javax.inject</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
@@ -175,7 +178,7 @@
             <configuration>
               <createDependencyReducedPom>${reduce.pom}</createDependencyReducedPom>
               <artifactSet>
-                <includes>eu.maveniverse.*:*,org.apache.maven*:*,org.codehaus.plexus:*,com.google.code.gson:*</includes>
+                <includes>org.apache.maven*:*,org.codehaus.plexus:*,com.google.code.gson:*</includes>
               </artifactSet>
               <filters>
                 <!-- META-INF/maven stays, for vulnerability scanners. This jar has the Apache License already. -->
@@ -184,22 +187,14 @@
                   <excludes>META-INF/MANIFEST.MF,META-INF/proguard/**,META-INF/versions/**</excludes>
                 </filter>
                 <filter>
-                  <artifact>eu.*:*</artifact>
-                  <excludes>META-INF/MANIFEST.MF,META-INF/services/**</excludes>
-                </filter>
-                <filter>
                   <artifact>org.*:*</artifact>
-                  <excludes>META-INF/MANIFEST.MF,META-INF/DEPENDENCIES,META-INF/LICENSE,META-INF/sisu/**,META-INF/versions/**</excludes>
+                  <excludes>META-INF/MANIFEST.MF,META-INF/DEPENDENCIES,META-INF/LICENSE,META-INF/sisu/**,META-INF/versions/**,module-info.class</excludes>
                 </filter>
               </filters>
               <relocations>
                 <relocation>
                   <pattern>com.google.gson</pattern>
                   <shadedPattern>io.orcastrike.shaded.com.google.gson</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>eu.maveniverse</pattern>
-                  <shadedPattern>io.orcastrike.shaded.eu.maveniverse</shadedPattern>
                 </relocation>
                 <relocation>
                   <pattern>org.apache.maven</pattern>
@@ -226,12 +221,9 @@
                 </relocation>
               </relocations>
               <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
                   <resource>META-INF/NOTICE</resource>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
-                  <resource>META-INF/licenses/maven/EPL-2.0.txt</resource>
-                  <file>${maven.multiModuleProjectDirectory}/distribution/licenses/EPL-2.0.txt</file>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                   <resource>META-INF/licenses/maven/RELOCATED.txt</resource>
@@ -253,7 +245,7 @@
         </executions>
         <configuration>
           <classesDirectory>${project.build.directory}/${project.build.finalName}.jar</classesDirectory>
-          <classpathDependencyExcludes>eu.maveniverse.*:*,org.apache.maven*:*,com.google.code.gson:*</classpathDependencyExcludes>
+          <classpathDependencyExcludes>org.apache.maven*:*,com.google.code.gson:*</classpathDependencyExcludes>
         </configuration>
       </plugin>
     </plugins>

@@ -35,7 +35,7 @@
     <dependency>
       <groupId>org.apache.maven</groupId>
       <artifactId>maven-core</artifactId>
-      <version>3.10.3</version>
+      <version>${maven-libraries.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

@@ -15,8 +15,7 @@ Orca's own jars contain some work of others:
 - orca-http2 contains Netty: see io.netty.
 - orca-http contains the Public Suffix List, unchanged, under the Mozilla Public License 2.0. Its
   source is effective_tld_names.dat in that jar, and at https://publicsuffix.org/list/.
-- orca-maven-loader contains Maven Resolver and the libraries around it, of which MIMA is under the
-  Eclipse Public License 2.0: see org.apache.maven.
+- orca-maven-loader contains Maven Resolver and the libraries around it: see org.apache.maven.
 - orca-redis-transport contains Lettuce, Netty and the other libraries that Lettuce needs: see
   io.lettuce.
 - orca-shaded contains Jackson and FastCSV: see com.fasterxml.jackson.

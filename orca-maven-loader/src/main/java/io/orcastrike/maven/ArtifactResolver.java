@@ -177,10 +177,7 @@ final class ArtifactResolver {
    * lists a build, the resolver takes that copy for a locally installed one.
    */
   private Optional<String> buildCopiedByMaven(Artifact pom) {
-    File copy =
-        new File(
-            session.getLocalRepository().getBasedir(),
-            session.getLocalRepositoryManager().getPathForLocalArtifact(pom));
+    File copy = session.getLocalRepositoryManager().getAbsolutePathForLocalArtifact(pom).toFile();
     Pattern build =
         Pattern.compile(Pattern.quote(pom.getArtifactId()) + "-(.*\\d{8}\\.\\d{6}-\\d+)\\.pom");
     return Optional.of(copy).filter(File::isFile).map(File::getParentFile).map(File::list).stream()

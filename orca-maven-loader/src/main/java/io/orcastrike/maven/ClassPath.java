@@ -10,7 +10,7 @@ import org.eclipse.aether.graph.Dependency;
 import org.eclipse.aether.graph.DependencyNode;
 import org.eclipse.aether.util.artifact.ArtifactIdUtils;
 import org.eclipse.aether.util.artifact.JavaScopes;
-import org.eclipse.aether.util.graph.visitor.PreorderNodeListGenerator;
+import org.eclipse.aether.util.graph.visitor.PreorderDependencyNodeConsumerVisitor;
 
 /**
  * The libraries of a test that belong on its class path, in Maven's order, and their dependency
@@ -20,10 +20,10 @@ record ClassPath(List<DependencyNode> nodes) {
   private static final Set<String> SCOPES = Set.of(JavaScopes.COMPILE, JavaScopes.RUNTIME, "");
 
   static ClassPath of(DependencyNode root) {
-    PreorderNodeListGenerator all = new PreorderNodeListGenerator();
-    root.accept(all);
+    List<DependencyNode> all = new ArrayList<>();
+    root.accept(new PreorderDependencyNodeConsumerVisitor(all::add));
     return new ClassPath(
-        all.getNodes().stream()
+        all.stream()
             .filter(node -> node.getDependency() != null && atRunTime(node.getDependency()))
             .filter(node -> isForClassPath(node.getArtifact()))
             .toList());

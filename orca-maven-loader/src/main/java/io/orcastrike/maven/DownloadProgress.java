@@ -107,11 +107,11 @@ final class DownloadProgress {
   }
 
   private void arrived(RepositoryEvent event) {
-    if (event.getFile() != null) {
+    if (event.getPath() != null) {
       // The resolver may report the same file several times.
       Artifact artifact = event.getArtifact();
       Set<String> counted = artifact.getExtension().equals("pom") ? descriptions : files;
-      update(() -> counted.add(event.getFile().getPath()));
+      update(() -> counted.add(event.getPath().toString()));
     }
   }
 

@@ -33,7 +33,7 @@ final class FailedUpdates extends AbstractRepositoryListener {
   /** Returns the failures of all repositories for the same snapshot. */
   List<Exception> of(Metadata snapshot) {
     return events.stream()
-        .filter(each -> each.getMetadata().setFile(null).equals(snapshot.setFile(null)))
+        .filter(each -> each.getMetadata().setPath(null).equals(snapshot.setPath(null)))
         .map(RepositoryEvent::getException)
         .toList();
   }

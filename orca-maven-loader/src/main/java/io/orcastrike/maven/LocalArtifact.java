@@ -32,7 +32,7 @@ record LocalArtifact(Path path, LockedFile locked) {
    * @throws TestNotFoundException if it is not a jar, or does not match its checksum file
    */
   static LocalArtifact of(Artifact artifact) throws TestNotFoundException {
-    Path path = artifact.getFile().toPath();
+    Path path = artifact.getPath();
     try {
       requireIntact(path);
       MessageDigest sha1 = MessageDigest.getInstance("SHA-1");

@@ -2,32 +2,37 @@ package io.orcastrike.maven;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import eu.maveniverse.maven.mima.context.Context;
-import eu.maveniverse.maven.mima.context.ContextOverrides;
-import eu.maveniverse.maven.mima.context.ContextOverrides.AddRepositoriesOp;
-import eu.maveniverse.maven.mima.context.ContextOverrides.ChecksumPolicy;
-import eu.maveniverse.maven.mima.context.ContextOverrides.SnapshotUpdatePolicy;
-import eu.maveniverse.maven.mima.runtime.standalonestatic.StandaloneStaticRuntime;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.URLDecoder;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apache.maven.settings.building.SettingsBuildingException;
-import org.apache.maven.settings.building.SettingsProblem;
+import org.apache.maven.repository.supplier.RepositorySystemSupplier;
+import org.apache.maven.repository.supplier.SessionBuilderSupplier;
+import org.apache.maven.settings.Mirror;
+import org.apache.maven.settings.Profile;
+import org.apache.maven.settings.Repository;
+import org.apache.maven.settings.Settings;
 import org.eclipse.aether.ConfigurationProperties;
-import org.eclipse.aether.DefaultRepositorySystemSession;
+import org.eclipse.aether.RepositoryCache;
 import org.eclipse.aether.RepositorySystem;
 import org.eclipse.aether.RepositorySystemSession;
+import org.eclipse.aether.RepositorySystemSession.CloseableSession;
+import org.eclipse.aether.RepositorySystemSession.SessionBuilder;
 import org.eclipse.aether.repository.MirrorSelector;
 import org.eclipse.aether.repository.RemoteRepository;
 import org.eclipse.aether.repository.RepositoryPolicy;
+import org.eclipse.aether.util.repository.DefaultMirrorSelector;
+import org.eclipse.aether.util.repository.SimpleResolutionErrorPolicy;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The repositories to search, with Maven's settings applied: mirrors, servers, proxies and
@@ -36,148 +41,120 @@ import org.eclipse.aether.repository.RepositoryPolicy;
 final class Repositories implements AutoCloseable {
   private static final Pattern ESCAPED_LETTERS = Pattern.compile("(?i)(?:%[89a-f]\\p{XDigit}){2,}");
 
-  // The key of the library's connections, which it closes only on garbage collection.
-  private static final String CONNECTIONS = "org.eclipse.aether.transport.http.GlobalState";
+  private static final RemoteRepository CENTRAL =
+      remote("central", "https://repo.maven.apache.org/maven2", true, false);
 
-  private static final RepositoryPolicy ENABLED =
-      new RepositoryPolicy(
-          true, RepositoryPolicy.UPDATE_POLICY_ALWAYS, RepositoryPolicy.CHECKSUM_POLICY_FAIL);
-
-  private final UnresolvedLogins logins = new UnresolvedLogins();
-  private final Context context;
-  private final DefaultRepositorySystemSession session;
+  private final Cache cache = new Cache();
+  private final Logins logins;
+  private final RepositorySystem system;
+  private final CloseableSession session;
   private final List<RemoteRepository> all;
 
-  private Repositories(Context context, boolean snapshots) {
-    this.context = context;
-    this.session = new DefaultRepositorySystemSession(context.repositorySystemSession());
-    session.setLocalRepositoryManager(
-        new SharedLocalRepository(session.getLocalRepositoryManager()));
-    List<RemoteRepository> bare = new ArrayList<>(context.remoteRepositories());
-    if (bare.stream().noneMatch(Repositories::isCentral)) {
-      bare.add(ContextOverrides.CENTRAL);
-    }
-    MirrorSelector mirrors = session().getMirrorSelector();
-    // Central has no snapshots, but a company's mirror of it often has.
-    bare.replaceAll(
-        each ->
-            snapshots && isCentral(each) && mirrors.getMirror(each) != null
-                ? new RemoteRepository.Builder(each).setSnapshotPolicy(ENABLED).build()
-                : each);
-    session.setMirrorSelector(
-        each -> each.getProtocol().equals("file") ? null : mirrors.getMirror(each));
-    this.all =
-        system().newResolutionRepositories(session, bare).stream()
-            .map(each -> logins.withhold(each, session))
-            .toList();
-  }
-
-  private static boolean isCentral(RemoteRepository repository) {
-    return repository.getId().equals(ContextOverrides.CENTRAL.getId());
-  }
-
-  static Repositories open(MavenLoaderSettings options, DownloadProgress progress)
+  Repositories(MavenLoaderSettings options, DownloadProgress progress)
       throws TestNotFoundException {
-    requireText();
-    ContextOverrides.Builder overrides =
-        ContextOverrides.create()
-            .withUserSettings(true)
-            .repositories(own(options))
-            .addRepositoriesOp(AddRepositoriesOp.PREPEND)
-            .keepBareRepositories(true)
-            .offline(options.offline())
+    Settings settings = MavenSettings.read(options);
+    MirrorSelector mirrors = mirrors(settings);
+    this.logins = new Logins(settings);
+    this.system = new RepositorySystemSupplier().get();
+    SessionBuilder builder =
+        new SessionBuilderSupplier(system)
+            .get()
+            .withLocalRepositoryBaseDirectories(
+                Path.of(settings.getLocalRepository()).toAbsolutePath())
+            .setCache(cache)
+            .setMirrorSelector(mirrors)
+            .setOffline(options.offline())
             // A POM cannot add a repository: tests must not choose where files come from.
-            .ignoreArtifactDescriptorRepositories(true)
-            .checksumPolicy(ChecksumPolicy.FAIL)
-            .snapshotUpdatePolicy(SnapshotUpdatePolicy.ALWAYS)
-            .transferListener(progress.ofTransfers())
-            .repositoryListener(progress.ofFiles())
-            .configProperties(
-                Map.of(
-                    ConfigurationProperties.CONNECT_TIMEOUT,
-                    options.connectMillis(),
-                    ConfigurationProperties.REQUEST_TIMEOUT,
-                    options.requestMillis(),
-                    // Load snapshots from the timestamped file, which later builds
-                    // never overwrite.
-                    "aether.artifactResolver.snapshotNormalization",
-                    false));
-    options.localRepository().ifPresent(overrides::withLocalRepositoryOverride);
-    if (options.settings().isPresent()) {
-      Path settings = options.settings().get();
-      requireFile(settings);
-      overrides.withUserSettingsXmlOverride(settings);
-      Path security = settings.resolveSibling("settings-security.xml");
-      if (Files.exists(security)) {
-        overrides.withUserSettingsSecurityXmlOverride(security);
+            .setIgnoreArtifactDescriptorRepositories(true)
+            .setChecksumPolicy(RepositoryPolicy.CHECKSUM_POLICY_FAIL)
+            .setUpdatePolicy(RepositoryPolicy.UPDATE_POLICY_ALWAYS)
+            .setResolutionErrorPolicy(new SimpleResolutionErrorPolicy(false, false))
+            .setTransferListener(progress.ofTransfers())
+            .setRepositoryListener(progress.ofFiles());
+    configure(builder, settings, options);
+    logins.addTo(builder);
+    this.session = builder.build();
+    this.all = system.newResolutionRepositories(session, declared(settings, options, mirrors));
+  }
+
+  /** Sets the resolver's options. As in Maven, profiles and system properties may add others. */
+  private static void configure(
+      SessionBuilder session, Settings settings, MavenLoaderSettings options) {
+    Properties properties = new Properties();
+    settings.getProfiles().forEach(each -> properties.putAll(each.getProperties()));
+    session.setUserProperties(properties);
+    properties.putAll(System.getProperties());
+    session
+        .setConfigProperties(properties)
+        .setConfigProperty(ConfigurationProperties.USER_AGENT, "Apache-Maven (Orca)")
+        .setConfigProperty(ConfigurationProperties.CONNECT_TIMEOUT, options.connectMillis())
+        .setConfigProperty(ConfigurationProperties.REQUEST_TIMEOUT, options.requestMillis())
+        // Load snapshots from the timestamped file, which later builds never overwrite.
+        .setConfigProperty("aether.artifactResolver.snapshotNormalization", false)
+        // A list of a repository's groups would cost a download even if every file is cached.
+        .setConfigProperty("aether.remoteRepositoryFilter.prefixes", false)
+        // No lock files, since the local repository may be read-only. Downloads are atomic.
+        .setConfigProperty("aether.syncContext.named.factory", "rwlock-local")
+        .setConfigProperty("aether.syncContext.named.nameMapper", "gaecv");
+  }
+
+  private static MirrorSelector mirrors(Settings settings) {
+    DefaultMirrorSelector mirrors = new DefaultMirrorSelector();
+    for (Mirror each : settings.getMirrors()) {
+      mirrors.add(
+          each.getId(),
+          each.getUrl(),
+          each.getLayout(),
+          false,
+          each.isBlocked(),
+          each.getMirrorOf(),
+          each.getMirrorOfLayouts());
+    }
+    return each -> each.getProtocol().equals("file") ? null : mirrors.getMirror(each);
+  }
+
+  /** Returns the loader's repositories, those of the profiles, and Central. */
+  private static List<RemoteRepository> declared(
+      Settings settings, MavenLoaderSettings options, MirrorSelector mirrors) {
+    Map<String, RemoteRepository> byId = new LinkedHashMap<>();
+    options
+        .repositories()
+        .forEach((id, url) -> byId.put(id, remote(id, url, true, options.snapshots())));
+    for (Profile profile : settings.getProfiles()) {
+      for (Repository each : profile.getRepositories()) {
+        boolean releases = each.getReleases() == null || each.getReleases().isEnabled();
+        boolean snapshots = each.getSnapshots() == null || each.getSnapshots().isEnabled();
+        byId.put(each.getId(), remote(each.getId(), each.getUrl(), releases, snapshots));
       }
     }
-    try {
-      return new Repositories(
-          new StandaloneStaticRuntime().create(overrides.build()), options.snapshots());
-    } catch (IllegalStateException e) {
-      throw unreadable(options, e);
+    RemoteRepository central = byId.computeIfAbsent(CENTRAL.getId(), _ -> CENTRAL);
+    // Central has no snapshots, but a company's mirror of it often has.
+    if (options.snapshots() && mirrors.getMirror(central) != null) {
+      byId.put(
+          central.getId(),
+          new RemoteRepository.Builder(central).setSnapshotPolicy(new RepositoryPolicy()).build());
     }
+    return List.copyOf(byId.values());
   }
 
-  private static List<RemoteRepository> own(MavenLoaderSettings options) {
-
-    RepositoryPolicy no = new RepositoryPolicy(false, null, null);
-    return options.repositories().entrySet().stream()
-        .map(
-            each ->
-                new RemoteRepository.Builder(each.getKey(), "default", withLetters(each.getValue()))
-                    .setReleasePolicy(ENABLED)
-                    .setSnapshotPolicy(options.snapshots() ? ENABLED : no)
-                    .build())
-        .toList();
+  /** The session has the policies for updates and checksums. */
+  private static RemoteRepository remote(
+      String id, String url, boolean releases, boolean snapshots) {
+    return new RemoteRepository.Builder(id, "default", withLetters(url))
+        .setReleasePolicy(new RepositoryPolicy(releases, null, null, null))
+        .setSnapshotPolicy(new RepositoryPolicy(snapshots, null, null, null))
+        .build();
   }
 
-  /**
-   * Checks that all system properties are strings, as the resolver assumes. A test may have added
-   * others.
-   */
-  private static void requireText() throws TestNotFoundException {
-    for (Map.Entry<Object, Object> each : System.getProperties().entrySet()) {
-      if (!(each.getKey() instanceof String && each.getValue() instanceof String)) {
-        throw TestNotFoundException.of(
-            "cannot read Maven settings: a system property is not a string",
-            "%s, a %s".formatted(each.getKey(), each.getValue().getClass().getName()),
-            "an earlier test in this process set it",
-            "restarting this process, and using System.setProperty in that test");
-      }
-    }
-  }
-
-  private static void requireFile(Path settings) throws TestNotFoundException {
-    if (!Files.isRegularFile(settings)) {
-      throw TestNotFoundException.of(
-          "settings file not found",
-          settings.toAbsolutePath(),
-          "a typo in the path",
-          "ls " + settings.toAbsolutePath().getParent());
-    }
-  }
-
-  /** Reports only locations, since a parser's message could quote a password. */
-  private static TestNotFoundException unreadable(
-      MavenLoaderSettings options, IllegalStateException e) {
-    String where = options.settings().map(String::valueOf).orElse("settings.xml");
-    if (e.getCause() instanceof SettingsBuildingException invalid) {
-      where +=
-          invalid.getProblems().stream()
-              .map(SettingsProblem::getLocation)
-              .collect(Collectors.joining(", ", " (", ")"));
-    }
-    return TestNotFoundException.of(
-        "cannot read Maven settings",
-        where,
-        "malformed XML, or an invalid value",
-        "mvn help:effective-settings");
+  /** Resolver would read the two escapes of a letter such as "ü" in a file URL as two letters. */
+  private static String withLetters(String url) {
+    return url.startsWith("file:")
+        ? ESCAPED_LETTERS.matcher(url).replaceAll(found -> URLDecoder.decode(found.group(), UTF_8))
+        : url;
   }
 
   RepositorySystem system() {
-    return context.repositorySystem();
+    return system;
   }
 
   RepositorySystemSession session() {
@@ -188,13 +165,12 @@ final class Repositories implements AutoCloseable {
     return all;
   }
 
-  UnresolvedLogins logins() {
+  Logins logins() {
     return logins;
   }
 
   DownloadFolder local() {
-    return new DownloadFolder(
-        session().getLocalRepository().getBasedir().toPath().toAbsolutePath());
+    return new DownloadFolder(session.getLocalRepository().getBasePath());
   }
 
   /** Returns the ids and URLs. */
@@ -204,21 +180,42 @@ final class Repositories implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      if (session().getCache().get(session(), CONNECTIONS) instanceof Closeable connections) {
-        connections.close();
-      }
-    } catch (IOException _) {
-      // they are unusable either way
-    } finally {
-      context.close();
+    try (system;
+        session) {
+      cache.close();
     }
   }
 
-  /** Resolver would read the two escapes of a letter such as "ü" in a file URL as two letters. */
-  private static String withLetters(String url) {
-    return url.startsWith("file:")
-        ? ESCAPED_LETTERS.matcher(url).replaceAll(found -> URLDecoder.decode(found.group(), UTF_8))
-        : url;
+  /** The resolver keeps its connections in the session's cache, and never closes them. */
+  private static final class Cache implements RepositoryCache {
+    private final Map<Object, Object> values = new ConcurrentHashMap<>();
+
+    @Override
+    public @Nullable Object get(RepositorySystemSession session, Object key) {
+      return values.get(key);
+    }
+
+    @Override
+    public void put(RepositorySystemSession session, Object key, @Nullable Object value) {
+      values.compute(key, (_, _) -> value);
+    }
+
+    @Override
+    public Object computeIfAbsent(
+        RepositorySystemSession session, Object key, Supplier<Object> supplier) {
+      return values.computeIfAbsent(key, _ -> supplier.get());
+    }
+
+    void close() {
+      for (Object each : values.values()) {
+        if (each instanceof Closeable connections) {
+          try {
+            connections.close();
+          } catch (IOException _) {
+            // they are unusable either way
+          }
+        }
+      }
+    }
   }
 }

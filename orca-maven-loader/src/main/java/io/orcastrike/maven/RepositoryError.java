@@ -7,9 +7,10 @@ import java.security.cert.CertificateException;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLPeerUnverifiedException;
-import org.apache.http.client.HttpResponseException;
 import org.apache.http.conn.ConnectTimeoutException;
 import org.eclipse.aether.repository.RemoteRepository;
+import org.eclipse.aether.spi.connector.transport.http.HttpTransporterException;
+import org.eclipse.aether.spi.connector.transport.http.RFC9457.HttpRFC9457Exception;
 import org.eclipse.aether.transfer.ArtifactNotFoundException;
 import org.eclipse.aether.transfer.ChecksumFailureException;
 import org.eclipse.aether.transfer.MetadataNotFoundException;
@@ -90,7 +91,8 @@ record RepositoryError(RemoteRepository repository, Kind kind, String text) {
     return switch (thrown) {
       case ChecksumFailureException e ->
           new RepositoryError(repository, Kind.CHECKSUM, "checksum mismatch: " + e.getMessage());
-      case HttpResponseException e -> status(repository, e.getStatusCode());
+      case HttpTransporterException e -> status(repository, e.getStatusCode());
+      case HttpRFC9457Exception e -> status(repository, e.getStatusCode());
       case ConnectTimeoutException _ ->
           new RepositoryError(repository, Kind.UNREACHABLE, "connect timed out");
       case RepositoryOfflineException _ ->

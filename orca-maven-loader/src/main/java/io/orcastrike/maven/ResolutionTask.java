@@ -25,7 +25,7 @@ final class ResolutionTask {
       throws TestNotFoundException {
     String wanted = ArtifactResolver.text(all);
     DownloadProgress progress = new DownloadProgress(wanted, options);
-    try (Repositories repositories = Repositories.open(options, progress);
+    try (Repositories repositories = new Repositories(options, progress);
         HostBom bom = new HostBom()) {
       ArtifactResolver resolver =
           new ArtifactResolver(wanted, options, repositories, bom, progress);

@@ -11,6 +11,7 @@ import io.orcastrike.spi.TestNotFoundException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -253,7 +254,7 @@ class MavenLoaderTest {
   }
 
   @Test
-  void resolvesWhatMavenDownloadedOfflineIfTheUrlIsTheSame() throws Exception {
+  void resolvesWhatMavenDownloadedOffline() throws Exception {
     machine.localRepository().deploy(shop());
     Path pom = machine.localRepository().file("com.acme:shop:1.2", ".pom");
     Files.writeString( // as Maven 3.10.3 records a download from Central
@@ -271,9 +272,25 @@ class MavenLoaderTest {
             .offline(true);
 
     assertThat(offline.build().find("com.acme:shop:1.2").lock()).hasSize(1);
-    MavenLoader elsewhere = offline.repository("central", repository.url()).build();
-    assertThatThrownBy(() -> elsewhere.find("com.acme:shop:1.2"))
-        .hasMessageContaining("skipped (offline)");
+  }
+
+  /** So a local repository that has every file may be read-only. */
+  @Test
+  void writesNothingIfEveryFileIsCached() throws Exception {
+    repository.deploy(shop());
+    loader().build().find("com.acme:shop:1.2");
+    Path local = machine.localRepository().root();
+    try (Stream<Path> files = Files.walk(local)) {
+      for (Path each : files.toList()) {
+        Files.setLastModifiedTime(each, FileTime.fromMillis(0));
+      }
+    }
+
+    assertThat(loader().build().find("com.acme:shop:1.2").lock()).hasSize(1);
+
+    try (Stream<Path> files = Files.walk(local)) {
+      assertThat(files).allMatch(each -> each.toFile().lastModified() == 0);
+    }
   }
 
   @Test

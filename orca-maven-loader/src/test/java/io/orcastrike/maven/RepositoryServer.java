@@ -33,6 +33,8 @@ public final class RepositoryServer implements AutoCloseable {
     TRICKLING,
     CORRUPTING,
     FORBIDDING,
+    /** Responds 403 with the problem details of RFC 9457. */
+    EXPLAINING,
     /** Asks for the login of a proxy, and accepts none. */
     REFUSING_PROXY,
     FAILING
@@ -100,6 +102,13 @@ public final class RepositoryServer implements AutoCloseable {
         case FINE, CHUNKED -> send(exchange, file, false);
         case CORRUPTING -> send(exchange, file, file.toString().endsWith(".jar"));
         case FORBIDDING -> exchange.sendResponseHeaders(403, -1);
+        case EXPLAINING -> {
+          exchange.getResponseHeaders().add("Content-Type", "application/problem+json");
+          exchange.sendResponseHeaders(403, 0);
+          exchange
+              .getResponseBody()
+              .write("{\"status\":403,\"title\":\"No\"}".getBytes(StandardCharsets.UTF_8));
+        }
         case REFUSING_PROXY -> {
           exchange.getResponseHeaders().add("Proxy-Authenticate", "Basic realm=\"proxy\"");
           exchange.sendResponseHeaders(407, -1);

@@ -7,6 +7,7 @@ import io.orcastrike.spi.TestNotFoundException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -67,6 +68,16 @@ class SettingsTest {
     machine.configure(serverElement("acme", PASSWORD));
 
     assertFound(machine.loader().repository("acme", server.url()));
+  }
+
+  @Test
+  void usesServerCredentialsUnderAlias() throws Exception {
+    server.requiring("joe", PASSWORD);
+    machine.configure(
+        serverElement("company", PASSWORD)
+            .replace("</id>", "</id><aliases><alias>releases</alias></aliases>"));
+
+    assertFound(machine.loader().repository("releases", server.url()));
   }
 
   @Test
@@ -261,6 +272,32 @@ class SettingsTest {
     assertFound(machine.loader());
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          <activeByDefault>true</activeByDefault>       | <activeByDefault>false</activeByDefault>
+          <jdk>[25,)</jdk>                              | <jdk>1.8</jdk>
+          <os><name>!plan9</name></os>                  | <os><name>plan9</name></os>
+          <property><name>env.PATH</name></property>    | <property><name>env.ORCA_NOT_SET</name></property>
+          <file><exists>${java.home}</exists></file>    | <file><missing>${java.home}</missing></file>
+          """)
+  void activatesProfileByCondition(String met, String unmet) throws Exception {
+    String profile =
+        """
+        <profiles><profile><id>office</id><activation>%s</activation><repositories>
+          <repository><id>profiles</id><url>%s</url></repository>
+        </repositories></profile></profiles>
+        """;
+
+    machine.configure(profile.formatted(unmet, server.url()));
+    assertTrouble(machine.loader(), "not found");
+    assertThat(server.requests()).isEmpty();
+    machine.configure(profile.formatted(met, server.url()));
+    assertFound(machine.loader());
+  }
+
   @Test
   void usesAndHidesCredentialsInUrl() throws Exception {
     server.requiring("joe", PASSWORD);
@@ -295,6 +332,79 @@ class SettingsTest {
 
     assertFound(machine.loader().repository("acme", "http://repo.invalid/"));
     assertThat(server.requests()).contains("http://repo.invalid/com/acme/shop/1.2/shop-1.2.jar");
+  }
+
+  @Test
+  void readsPortOfProxyFromVariable() throws Exception {
+    machine.configure(
+        "<proxies><proxy><host>127.0.0.1</host><port>${office.port}</port></proxy></proxies>");
+    System.setProperty("office.port", String.valueOf(server.port()));
+    try {
+      assertFound(machine.loader().repository("acme", "http://repo.invalid/"));
+    } finally {
+      System.clearProperty("office.port");
+    }
+    assertThat(server.requests()).contains("http://repo.invalid/com/acme/shop/1.2/shop-1.2.jar");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"<active>false</active>", "<nonProxyHosts>127.*</nonProxyHosts>"})
+  void bypassesProxy(String element) throws Exception {
+    machine.configure(
+        "<proxies><proxy>%s<host>127.0.0.1</host><port>%s</port></proxy></proxies>"
+            .formatted(element, server.port()));
+
+    assertFound(machine.loader().repository("acme", server.url()));
+    assertThat(server.requests()).isNotEmpty().allMatch(each -> each.startsWith("/com/acme/"));
+  }
+
+  @Test
+  void logsInToProxy() throws Exception {
+    server.mode(RepositoryServer.Mode.REFUSING_PROXY);
+    machine.configure(
+        """
+        <proxies><proxy>
+          <host>127.0.0.1</host><port>%s</port><username>joe</username><password>%s</password>
+        </proxy></proxies>
+        """
+            .formatted(server.port(), PASSWORD));
+
+    assertTrouble(
+        machine.loader().repository("acme", "http://repo.invalid/"), "407 from the proxy");
+    assertThat(server.headers()).contains("proxy-authorization");
+  }
+
+  @Test
+  void appliesTimeoutOfServer() throws Exception {
+    server.mode(RepositoryServer.Mode.HANGING);
+    machine.configure(configuration("<requestTimeout>300</requestTimeout>"));
+
+    assertTrouble(
+        machine
+            .loader()
+            .repository("acme", server.url())
+            .timeout(Duration.ofDays(1))
+            .deadline(Duration.ofMinutes(1)),
+        "read timed out");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "<connectTimeout>soon</connectTimeout>, <connectTimeout>",
+    "<httpHeaders><property><value>correct-horse</value></property></httpHeaders>, <httpHeaders>"
+  })
+  void reportsInvalidConfigurationOfServer(String xml, String element) throws Exception {
+    machine.configure(configuration(xml));
+
+    assertTrouble(
+        machine.loader(),
+        "cannot read Maven settings",
+        "where: " + element + " of the server acme");
+  }
+
+  private static String configuration(String xml) {
+    return "<servers><server><id>acme</id><configuration>%s</configuration></server></servers>"
+        .formatted(xml);
   }
 
   @Test

@@ -185,6 +185,13 @@ class TroubleTest {
   }
 
   @Test
+  void reportsRefusalWithProblemDetails() {
+    server.mode(Mode.EXPLAINING);
+
+    assertTrouble(loader(), TEST, "acme (%s): 403, without credentials".formatted(server.url()));
+  }
+
+  @Test
   void reportsStatusOfFailingRepository() {
     assertTrouble(
         loader().repository("b", server.mode(Mode.FAILING).url()), TEST, "status 500", "b (http:");

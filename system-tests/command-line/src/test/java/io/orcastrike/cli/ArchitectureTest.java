@@ -352,7 +352,8 @@ class ArchitectureTest {
         "maven api.internal spi core.internal.net core.internal.loader.HostLibrary"
             + " core.internal.loader.TestFiles result.LockedFile shaded",
         "javax.net.ssl",
-        "eu.maveniverse",
+        "org.codehaus.plexus",
+        "org.sonatype.plexus",
         "org.eclipse.aether",
         "org.apache.maven",
         "org.apache.http");
@@ -567,8 +568,11 @@ class ArchitectureTest {
   void librariesDoNotPrintExitReadEnvironmentOrLoadServices(Module module) {
     noClasses()
         // These find the optional modules, plug-ins, and the drivers on a test's own class path.
-        // HttpProxy reads the environment only for the advice in an error.
-        .that(named("TlsEngines|Http2Engine|Analyses|Plugins|JdbcDrivers|HttpProxy").negate())
+        // HttpProxy reads the environment only for the advice in an error, and MavenSettings as
+        // Maven does.
+        .that(
+            named("TlsEngines|Http2Engine|Analyses|Plugins|JdbcDrivers|HttpProxy|MavenSettings")
+                .negate())
         .should()
         .accessField(System.class, "out")
         .orShould()

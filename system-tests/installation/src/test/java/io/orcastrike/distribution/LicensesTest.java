@@ -32,7 +32,7 @@ class LicensesTest {
   /** The groups of the libraries that a RELOCATED.txt names. */
   private static final String RELOCATED =
       "io.netty|org.jctools|org.apache.maven(.resolver)?|org.codehaus.plexus|com.google.code.gson"
-          + "|eu.maveniverse.maven.mima(.runtime)?|io.lettuce|redis.clients.authentication"
+          + "|io.lettuce|redis.clients.authentication"
           + "|com.fasterxml.jackson.(core|datatype)";
 
   private static final String TEXT = "(?i)(?!.*(\\.class|/)$).*(licen[sc]e|notice|copying).*";
@@ -99,7 +99,6 @@ class LicensesTest {
           .contains(
               "META-INF/NOTICE",
               "META-INF/licenses/maven/RELOCATED.txt",
-              "META-INF/licenses/maven/EPL-2.0.txt",
               "META-INF/licenses/plexus/thoughtworks.TXT");
     }
     if (entries.stream().anyMatch(each -> each.startsWith("io/orcastrike/shaded/jackson/"))) {
