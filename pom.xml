@@ -110,15 +110,16 @@
     <elasticsearch.version>8.19.25</elasticsearch.version>
     <!-- The version that the client above depends on. -->
     <elasticsearch-rest.version>8.19.18</elasticsearch-rest.version>
-    <!-- What the sink is tested with. -->
+    <!-- What the sink is tested with. Not every release has this zip on Maven Central. -->
     <elasticsearch-server.version>9.5.3</elasticsearch-server.version>
     <brotli.version>0.1.2</brotli.version>
     <crawler-commons.version>1.6</crawler-commons.version>
     <embedded-redis.version>1.4.4</embedded-redis.version>
     <errorprone.version>2.54.0</errorprone.version>
     <fastcsv.version>4.4.1</fastcsv.version>
-    <!-- Spotless 3.12.0 fails with 1.37.0. -->
+    <!-- Spotless 3.12.0 fails with 1.37.0, and 2.0.0 would reformat hundreds of files. -->
     <google-java-format.version>1.35.0</google-java-format.version>
+    <!-- The latest version in which all modules that Orca uses are published. -->
     <grpc.version>1.86.0</grpc.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hikari.version>7.1.0</hikari.version>
@@ -127,6 +128,7 @@
     <jackson.version>2.23.1</jackson.version>
     <jline.version>4.7.1</jline.version>
     <jmh.version>1.37</jmh.version>
+    <!-- The latest version in which all modules that Orca uses are published. -->
     <jetty.version>12.1.16</jetty.version>
     <jsoup.version>1.24.1</jsoup.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -144,8 +146,9 @@
     <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.4</nullaway.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
-    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
+    <opentelemetry-proto.version>1.12.0-alpha</opentelemetry-proto.version>
     <picocli.version>4.7.7</picocli.version>
+    <!-- Not 4, which lacks the XML classes that Maven 3 needs. -->
     <plexus-utils.version>3.8.0</plexus-utils.version>
     <postgresql.version>42.7.15</postgresql.version>
     <!-- Newer than Lettuce's version, so that Orca's relocated copy has the latest fixes. -->

@@ -277,7 +277,7 @@
               <dependency>
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>extra-enforcer-rules</artifactId>
-                <version>1.14.0</version>
+                <version>1.15.0</version>
               </dependency>
             </dependencies>
             <configuration>

@@ -21,6 +21,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.test.skip>${machine.skip}</maven.test.skip>
+    <!-- Not 4: the figures in README.md were measured with this application. -->
     <spring-boot.version>3.5.16</spring-boot.version>
     <!-- Spring Boot's own versions, where the parent manages newer ones. -->
     <logback.version>1.5.34</logback.version>

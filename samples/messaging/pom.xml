@@ -21,7 +21,7 @@
     <kafka.version>4.4.0</kafka.version>
   </properties>
 
-  <!-- The Kafka broker's dependencies conflict on these. -->
+  <!-- The Kafka broker's dependencies conflict on these. It is built with Scala 2.13. -->
   <dependencyManagement>
     <dependencies>
       <dependency>

@@ -42,6 +42,7 @@
     <dependency>
       <groupId>io.kubernetes</groupId>
       <artifactId>client-java-api</artifactId>
+      <!-- Not 28.0.0, whose parent POM cannot be resolved. -->
       <version>27.0.1</version>
       <scope>test</scope>
       <exclusions>

@@ -7,6 +7,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
+    <!-- Old on purpose: Orca must work with the libraries of the oldest supported line. -->
     <version>3.5.16</version>
     <relativePath/>
   </parent>

@@ -30,6 +30,7 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
+      <!-- Old on purpose: it needs Netty 4.1, and Orca has 4.2. -->
       <version>4.5.14</version>
     </dependency>
   </dependencies>
