@@ -125,6 +125,10 @@
     <hikari.version>7.1.0</hikari.version>
     <!-- The Elasticsearch client's dependencies conflict on this. -->
     <jakarta-json.version>2.1.3</jakarta-json.version>
+    <!--
+      Not 3, which reads records more slowly. Its Blackbird module more than makes up for that, but slows
+      the first response, and works in a relocated jar only if its classes for Java 25 are moved there too.
+    -->
     <jackson.version>2.23.1</jackson.version>
     <jline.version>4.7.1</jline.version>
     <jmh.version>1.37</jmh.version>
