@@ -188,7 +188,7 @@
                 </filter>
                 <filter>
                   <artifact>org.*:*</artifact>
-                  <excludes>META-INF/MANIFEST.MF,META-INF/DEPENDENCIES,META-INF/LICENSE,META-INF/sisu/**,META-INF/versions/**,module-info.class</excludes>
+                  <excludes>META-INF/MANIFEST.MF,META-INF/DEPENDENCIES,META-INF/LICENSE,META-INF/services/**,META-INF/sisu/**,META-INF/versions/**,module-info.class</excludes>
                 </filter>
               </filters>
               <relocations>
@@ -221,7 +221,6 @@
                 </relocation>
               </relocations>
               <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
                   <resource>META-INF/NOTICE</resource>
                 </transformer>
