@@ -38,12 +38,12 @@ public final class Inspection {
   }
 
   /**
-   * Applies the rules for plans.
+   * Returns the plan, if it keeps the rules for plans.
    *
    * @throws InvalidPlanException if the plan has {@link #mistakes}
    */
-  public static void check(Plan plan) {
-    PlanRules.checked(plan, List.of());
+  public static Plan check(Plan plan) {
+    return PlanRules.checked(plan, List.of());
   }
 
   /** Returns the workloads, in the order they were added; at least one. */

@@ -1,6 +1,7 @@
 package io.orcastrike.core;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.api.Inspection;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.ParameterException;
 import io.orcastrike.api.Parameters;
@@ -559,7 +560,7 @@ public final class Orca {
         return Planning.plan(
             loaded,
             Parameters.of(parameters, secrets),
-            plan -> new PlanPart(plan, settings.get(Setting.ONLY)).plan());
+            plan -> Inspection.check(new PlanPart(plan, settings.get(Setting.ONLY)).plan()));
       }
     }
 

@@ -123,7 +123,8 @@ final class Repositories implements AutoCloseable {
     for (Profile profile : settings.getProfiles()) {
       for (Repository each : profile.getRepositories()) {
         boolean releases = each.getReleases() == null || each.getReleases().isEnabled();
-        boolean snapshots = each.getSnapshots() == null || each.getSnapshots().isEnabled();
+        boolean snapshots =
+            each.getSnapshots() == null ? options.snapshots() : each.getSnapshots().isEnabled();
         byId.put(each.getId(), remote(each.getId(), each.getUrl(), releases, snapshots));
       }
     }

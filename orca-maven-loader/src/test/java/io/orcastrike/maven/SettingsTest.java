@@ -259,6 +259,34 @@ class SettingsTest {
   }
 
   @Test
+  void takesNoSnapshotFromAProfileUnlessAsked() throws Exception {
+    RepositoryFolder repository = new RepositoryFolder(folder.resolve("repository"));
+    repository
+        .deploy(Artifact.test(SNAPSHOT, "com.acme.ShopTest"))
+        .deploy(Artifact.of("org.lib:b:1"))
+        .deploy(Artifact.of("org.lib:b:1.1-SNAPSHOT"))
+        .deploy(Artifact.test("com.acme:shop:2", "com.acme.ShopTest").needing("org.lib:b:[1,)"));
+    Path versions = repository.root().resolve("org/lib/b/maven-metadata.xml");
+    Files.writeString(
+        versions,
+        "<metadata><versioning><versions><version>1</version><version>1.1-SNAPSHOT</version>"
+            + "</versions></versioning></metadata>");
+    Files.writeString(
+        Path.of(versions + ".sha1"), RepositoryFolder.sha1(Files.readAllBytes(versions)));
+    machine.configure(
+        """
+        <profiles><profile><id>office</id><repositories>
+          <repository><id>profiles</id><url>%s</url></repository>
+        </repositories></profile></profiles>
+        <activeProfiles><activeProfile>office</activeProfile></activeProfiles>
+        """
+            .formatted(server.url()));
+
+    assertThat(machine.loader().build().find("com.acme:shop:2").lock()).hasSize(2);
+    assertThat(machine.loader().snapshots(true).build().find(SNAPSHOT).lock()).hasSize(1);
+  }
+
+  @Test
   void usesRepositoryOfActiveProfile() throws Exception {
     machine.configure(
         """

@@ -31,15 +31,7 @@ public record Setting<T>(
   public static final Setting<Double> PAUSE_SCALE = number("pause-scale", 1, Compared.MUST_MATCH);
 
   /** The names of the workloads and scenarios that run; none stands for all. */
-  public static final Setting<List<String>> ONLY =
-      new Setting<>(
-          "only",
-          "selection",
-          List.of(),
-          Compared.MUST_MATCH,
-          List::copyOf,
-          List::copyOf,
-          Setting::selection);
+  public static final Setting<List<String>> ONLY = texts("only", "selection", Setting::selection);
 
   public static final List<Setting<?>> ALL = List.of(SCALE, PAUSE_SCALE, ONLY);
 
@@ -49,6 +41,17 @@ public record Setting<T>(
     MUST_MATCH,
     /** They can be compared, as runs with different loads. */
     MAY_DIFFER
+  }
+
+  /** Returns a setting of a later release, whose meaning is unknown. */
+  static Setting<?> later(String key) {
+    return texts(key, key + " setting", it -> it.isEmpty() ? "unset" : String.join(", ", it));
+  }
+
+  private static Setting<List<String>> texts(
+      String key, String label, Function<List<String>, String> words) {
+    return new Setting<>(
+        key, label, List.of(), Compared.MUST_MATCH, List::copyOf, List::copyOf, words);
   }
 
   private static Setting<Double> number(String key, double usual, Compared compared) {

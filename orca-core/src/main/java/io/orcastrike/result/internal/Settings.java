@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The values of a run's {@linkplain Setting settings}. They are text, so a new setting changes no
@@ -61,11 +62,22 @@ public record Settings(Map<String, List<String>> given) {
    * @throws IllegalArgumentException if one is of a later release, and so would be ignored
    */
   public Settings requireKnown() {
-    for (String key : given.keySet()) {
-      if (Setting.ALL.stream().map(Setting::key).noneMatch(key::equals)) {
-        throw new IllegalArgumentException("the setting \"%s\" needs a later Orca".formatted(key));
-      }
+    List<String> later = laterKeys().toList();
+    if (!later.isEmpty()) {
+      throw new IllegalArgumentException(
+          "the setting \"%s\" needs a later Orca".formatted(later.getFirst()));
     }
     return this;
+  }
+
+  /** Returns the table of settings, and then those of a later release that any of these have. */
+  public static List<Setting<?>> table(List<Settings> runs) {
+    Stream<String> later = runs.stream().flatMap(Settings::laterKeys).distinct();
+    return Stream.concat(Setting.ALL.stream(), later.map(Setting::later)).toList();
+  }
+
+  private Stream<String> laterKeys() {
+    return given.keySet().stream()
+        .filter(key -> Setting.ALL.stream().map(Setting::key).noneMatch(key::equals));
   }
 }

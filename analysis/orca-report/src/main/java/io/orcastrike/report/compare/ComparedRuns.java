@@ -38,7 +38,7 @@ record ComparedRuns(
   List<String> mismatches() {
     List<String> found = new ArrayList<>();
     mismatch("plans", info -> '"' + info.plan() + '"').ifPresent(found::add);
-    for (Setting<?> it : Setting.ALL) {
+    for (Setting<?> it : Settings.table(all().map(run -> Settings.of(run.info())).toList())) {
       if (it.compared() == Setting.Compared.MUST_MATCH) {
         mismatch(it.label() + "s", info -> Settings.of(info).words(it)).ifPresent(found::add);
       }

@@ -38,8 +38,10 @@ final class SetupDifferences {
     add(found, "test", first.test(), second.test());
     addFiles(found, first.lock(), second.lock());
     addEach(found, "parameter ", parameters(before, ignored), parameters(after, ignored));
-    for (Setting<?> it : Setting.ALL) {
-      add(found, it.label(), Settings.of(first).words(it), Settings.of(second).words(it));
+    Settings from = Settings.of(first);
+    Settings to = Settings.of(second);
+    for (Setting<?> it : Settings.table(List.of(from, to))) {
+      add(found, it.label(), from.words(it), to.words(it));
     }
     add(found, "planned", seconds(first), seconds(second));
     add(found, "workloads", names(before), names(after));

@@ -186,9 +186,12 @@ public final class PlanPart {
             .filter(it -> it.equals(threshold) || recovery.equals(Optional.of(it.metric())))
             .toList();
     // A new mistake is a workload, a scenario or a time that the part does not have.
-    List<String> mistakes = Inspection.mistakes(with(workloads, needed));
-    boolean fits = mistakes.isEmpty() || Inspection.mistakes(whole).containsAll(mistakes);
-    return fits && !needsOmittedLoad && !missesItsPeriod;
+    Set<String> mistakes = new HashSet<>(Inspection.mistakes(with(workloads, needed)));
+    if (!mistakes.isEmpty()) {
+      Inspection.mistakes(with(workloads, List.of())).forEach(mistakes::remove);
+      Inspection.mistakes(whole).forEach(mistakes::remove);
+    }
+    return mistakes.isEmpty() && !needsOmittedLoad && !missesItsPeriod;
   }
 
   static boolean isRecovery(Threshold threshold) {

@@ -62,6 +62,18 @@ class PlanPartTest {
     assertThat(part.omittedThresholds()).containsExactly(off);
   }
 
+  /** A run is refused for that mistake, but the plan of a journal is not. */
+  @Test
+  void keepsThresholdsIfThePartItselfBreaksARule() {
+    Threshold limit = Metric.p95().below(TIME);
+    LoadProfile load = iterations(1000).users(1).pacing(ofSeconds(1)).warmUp(ofSeconds(900));
+
+    Plan part = part(shop(load).threshold(limit), "buy").plan();
+
+    assertThat(Inspection.mistakes(part)).singleElement().asString().contains("warmUp");
+    assertThat(part.thresholds()).containsExactly(limit);
+  }
+
   @Test
   void listsTheNamesThatRun() {
     assertThatIllegalArgumentException()

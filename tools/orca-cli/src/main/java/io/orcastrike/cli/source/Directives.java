@@ -29,7 +29,7 @@ record Directives(List<String> dependencies, List<String> files) {
             "//DEPS must name group:artifact:version, was \"%s\"".formatted(each),
             file,
             "a typo",
-            "//DEPS com.google.code.gson:gson:2.13.2");
+            "//DEPS com.google.code.gson:gson:2.15.0");
       }
     }
     return new Directives(dependencies, entries(header, "//FILES "));

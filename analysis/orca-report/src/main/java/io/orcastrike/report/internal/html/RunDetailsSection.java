@@ -2,7 +2,6 @@ package io.orcastrike.report.internal.html;
 
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.RunInfo;
-import io.orcastrike.result.internal.Setting;
 import io.orcastrike.result.internal.Settings;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +21,7 @@ final class RunDetailsSection {
     html.term("tags", pairs(info.tags()));
     html.term("note", info.note().isEmpty() ? List.of() : List.of(info.note()));
     Settings settings = Settings.of(info);
-    Setting.ALL.stream()
+    Settings.table(List.of(settings)).stream()
         .filter(it -> settings.given().containsKey(it.key()))
         .forEach(it -> html.term(it.label(), List.of(settings.words(it))));
     html.term("seed", List.of(Long.toString(info.seed())));

@@ -76,7 +76,8 @@ public record RunLoad(
     Map<String, String> words = new TreeMap<>();
     parameters.forEach((name, value) -> words.put("parameter " + name, value));
     words.put("duration", Formats.duration(duration));
-    Setting.ALL.forEach(setting -> words.put(setting.label(), settings.words(setting)));
+    Settings.table(List.of(settings))
+        .forEach(setting -> words.put(setting.label(), settings.words(setting)));
     words.put("workloads", String.join(", ", workloads));
     return words;
   }

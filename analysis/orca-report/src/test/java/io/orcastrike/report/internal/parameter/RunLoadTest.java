@@ -24,6 +24,8 @@ class RunLoadTest {
     Settings later = new Settings(Map.of("latency", List.of("20")));
 
     assertThat(load(later).canonical()).isNotEqualTo(load(Settings.USUAL).canonical());
+    assertThat(load(Settings.USUAL).changesFrom(load(later)))
+        .containsExactly("the latency setting changed from 20 to unset");
   }
 
   private static RunLoad load(Settings settings) {
