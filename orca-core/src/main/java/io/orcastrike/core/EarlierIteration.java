@@ -17,7 +17,7 @@ import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.WorkloadResult;
-import io.orcastrike.result.internal.Settings;
+import io.orcastrike.result.internal.SettingValues;
 import io.orcastrike.spi.TestBundle;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,6 +47,10 @@ record EarlierIteration(RunReport run, String workload, long number) {
       throw new NoSuchIterationException(
           "iteration must be WORKLOAD:NUMBER, such as buyers:48213, was \"%s\"".formatted(id));
     }
+    Optional<String> refusal = SettingValues.of(run.info()).refusal();
+    if (refusal.isPresent()) {
+      throw new NoSuchIterationException(refusal.get());
+    }
     return new EarlierIteration(run, parts.group(1), Long.parseLong(parts.group(2)));
   }
 
@@ -72,7 +76,7 @@ record EarlierIteration(RunReport run, String workload, long number) {
         .overrides(
             new PlanOverrides(
                 run.info().seed(),
-                Settings.of(run.info()).requireKnown(),
+                SettingValues.of(run.info()),
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),

@@ -28,7 +28,7 @@ import io.orcastrike.core.loader.LibraryResolver;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.Setting;
-import io.orcastrike.result.internal.Settings;
+import io.orcastrike.result.internal.SettingValues;
 import io.orcastrike.spi.Clock;
 import io.orcastrike.spi.LoadedBundle;
 import io.orcastrike.spi.Probe;
@@ -210,7 +210,7 @@ public final class Orca {
     String note = "";
     String traceUrl = "";
     OptionalDouble smokeFailures = OptionalDouble.empty();
-    Settings settings = Settings.USUAL;
+    SettingValues settings = SettingValues.USUAL;
     int drones = 1;
     int maxDrones = 1;
     LossPolicy losses = LossPolicy.STOP;

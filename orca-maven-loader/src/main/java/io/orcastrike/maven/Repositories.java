@@ -45,7 +45,7 @@ final class Repositories implements AutoCloseable {
       remote("central", "https://repo.maven.apache.org/maven2", true, false);
 
   private final Cache cache = new Cache();
-  private final Logins logins;
+  private final MavenLogins logins;
   private final RepositorySystem system;
   private final CloseableSession session;
   private final List<RemoteRepository> all;
@@ -54,7 +54,7 @@ final class Repositories implements AutoCloseable {
       throws TestNotFoundException {
     Settings settings = MavenSettings.read(options);
     MirrorSelector mirrors = mirrors(settings);
-    this.logins = new Logins(settings);
+    this.logins = new MavenLogins(settings);
     this.system = new RepositorySystemSupplier().get();
     SessionBuilder builder =
         new SessionBuilderSupplier(system)
@@ -133,18 +133,22 @@ final class Repositories implements AutoCloseable {
     if (options.snapshots() && mirrors.getMirror(central) != null) {
       byId.put(
           central.getId(),
-          new RemoteRepository.Builder(central).setSnapshotPolicy(new RepositoryPolicy()).build());
+          new RemoteRepository.Builder(central).setSnapshotPolicy(policy(true)).build());
     }
     return List.copyOf(byId.values());
   }
 
-  /** The session has the policies for updates and checksums. */
   private static RemoteRepository remote(
       String id, String url, boolean releases, boolean snapshots) {
     return new RemoteRepository.Builder(id, "default", withLetters(url))
-        .setReleasePolicy(new RepositoryPolicy(releases, null, null, null))
-        .setSnapshotPolicy(new RepositoryPolicy(snapshots, null, null, null))
+        .setReleasePolicy(policy(releases))
+        .setSnapshotPolicy(policy(snapshots))
         .build();
+  }
+
+  private static RepositoryPolicy policy(boolean isEnabled) {
+    return new RepositoryPolicy(
+        isEnabled, RepositoryPolicy.UPDATE_POLICY_ALWAYS, RepositoryPolicy.CHECKSUM_POLICY_FAIL);
   }
 
   /** Resolver would read the two escapes of a letter such as "ü" in a file URL as two letters. */
@@ -166,7 +170,7 @@ final class Repositories implements AutoCloseable {
     return all;
   }
 
-  Logins logins() {
+  MavenLogins logins() {
     return logins;
   }
 

@@ -233,6 +233,14 @@ class SettingsTest {
     assertThat(machine.loader().snapshots(true).build().find(SNAPSHOT).lock()).hasSize(1);
   }
 
+  @ParameterizedTest
+  @CsvSource({"*, false", "*, true", "'central,acme', false"})
+  void usesOneMirrorForSeveralRepositories(String mirrored, boolean snapshots) throws Exception {
+    mirror(mirrored);
+
+    assertFound(machine.loader().snapshots(snapshots).repository("acme", server.url() + "/unused"));
+  }
+
   @Test
   void neverMirrorsAFolder() throws Exception {
     RepositoryFolder tests = new RepositoryFolder(folder.resolve("tests"));

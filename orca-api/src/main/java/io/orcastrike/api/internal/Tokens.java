@@ -36,7 +36,7 @@ public final class Tokens {
   private static final Pattern WORD =
       Pattern.compile("(?s).{1,5}|[A-Z]?[a-z]{1,10}|[A-Z]{1,10}|\\d{1,8}");
 
-  private static final Pattern SYMBOL = Pattern.compile("[A-Za-z]{1,5}|.");
+  private static final Pattern SYMBOL = Pattern.compile("[A-Za-z]{1,5}");
 
   /** A name, and what separates it from a value. */
   private static final String LEAD = "(?<![\\w-])([\\w-]++)((?:[\\s\"'\\\\:=>\\[\\]]|%3D){1,10}+)";
@@ -124,29 +124,32 @@ public final class Tokens {
    * @param secrets masks the test's secrets
    */
   public static String mask(String text, UnaryOperator<String> secrets, List<String> known) {
-    return maskPatterns(maskExact(text, secrets, known), value -> value.length() == 1);
+    return maskPatterns(maskExact(text, secrets, known), _ -> false);
   }
 
   /**
-   * As {@link #mask}, for the name of a request. A token of a few letters stays, since it is rather
-   * a symbol that tells two requests apart, as in {@code /quote?token=ETH}.
+   * As {@link #mask}, for the name of a request. A few letters stay after a bare {@code token=},
+   * since they are rather a symbol that tells two requests apart, as in {@code /quote?token=ETH}.
    */
   public static String maskName(String name, UnaryOperator<String> secrets) {
-    return maskPatterns(secrets.apply(name), SYMBOL.asMatchPredicate());
+    return maskPatterns(
+        secrets.apply(name),
+        it -> it.name().equalsIgnoreCase("token") && SYMBOL.matcher(it.value()).matches());
   }
 
-  private static String maskPatterns(String text, Predicate<String> isTooShortForToken) {
+  private static String maskPatterns(String text, Predicate<SecretField> isSymbol) {
     List<SecretField> fields = new ArrayList<>(SecretField.in(text));
-    fields.removeIf(
-        it -> it.isMessage() || (isTooShortForToken.test(it.value()) && isOnlyToken(it.name())));
+    fields.removeIf(it -> it.isMessage() || isTooShortForToken(it) || isSymbol.test(it));
     String masked = SecretField.mask(text, fields);
     masked = masked.contains("eyJ") ? JWT.matcher(masked).replaceAll(MASK) : masked;
     return masked.contains("@") ? LOGIN.matcher(masked).replaceAll("://" + MASK + "@") : masked;
   }
 
   /** A name such as {@code passwordToken} may hold a password, which is hidden however short. */
-  private static boolean isOnlyToken(String name) {
-    return endsInToken(name) && !SecretNames.isPassword(name);
+  private static boolean isTooShortForToken(SecretField field) {
+    return field.value().length() == 1
+        && endsInToken(field.name())
+        && !SecretNames.isPassword(field.name());
   }
 
   /** Masks only secrets and known tokens, in a text that will pass {@link #mask} later. */

@@ -151,7 +151,7 @@ class TokensTest {
   @ParameterizedTest
   @CsvSource({
     "token=ETH, token=ETH",
-    "sellToken=matic&buyToken=7, sellToken=matic&buyToken=7",
+    "access_token=hush&buyToken=7, access_token=***&buyToken=7",
     "token=abcdef, token=***",
     "token=a1, token=***",
     "password=abc&pin=1&otp=a&apiKey=abc, password=***&pin=***&otp=***&apiKey=***",

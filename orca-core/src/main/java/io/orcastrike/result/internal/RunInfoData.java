@@ -46,7 +46,7 @@ public record RunInfoData(
     targets = List.copyOf(targets);
     load = List.copyOf(load);
     lock = List.copyOf(lock);
-    settings = new Settings(settings).given();
+    settings = new SettingValues(settings).given();
     parameters = Map.copyOf(parameters);
     tags = Map.copyOf(tags);
     drones = List.copyOf(drones);
@@ -55,19 +55,19 @@ public record RunInfoData(
   @Override
   @DerivedProperty
   public double scale() {
-    return Settings.of(this).get(Setting.SCALE);
+    return SettingValues.of(this).get(Setting.SCALE);
   }
 
   @Override
   @DerivedProperty
   public double pauseScale() {
-    return Settings.of(this).get(Setting.PAUSE_SCALE);
+    return SettingValues.of(this).get(Setting.PAUSE_SCALE);
   }
 
   @Override
   @DerivedProperty
   public List<String> only() {
-    return Settings.of(this).get(Setting.ONLY);
+    return SettingValues.of(this).get(Setting.ONLY);
   }
 
   /** Returns a builder with the required values set; the rest is empty or zero. */

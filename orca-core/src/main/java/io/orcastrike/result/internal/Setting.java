@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A setting that changes the load of a run. {@link #ALL} is the table of them. {@link Settings}
- * carries their values to the drones, the journal and the result, and a comparison, a report, the
- * help and the warnings on ignored variables follow the table.
+ * A setting that changes the load of a run. {@link #ALL} is the table of them. {@link
+ * SettingValues} carries their values to the drones, the journal and the result, and a comparison,
+ * a report, the help and the warnings on ignored variables follow the table.
  *
  * <p>Immutable.
  *

@@ -15,7 +15,7 @@ import io.orcastrike.cli.process.CliException;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.Setting;
-import io.orcastrike.result.internal.Settings;
+import io.orcastrike.result.internal.SettingValues;
 import io.orcastrike.result.internal.wording.NextSteps;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -152,7 +152,7 @@ class OfferedCommandsTest {
   private static NextSteps steps(Launch launch) {
     return new NextSteps(
         RunInfoData.toBuilder(Examples.INFO)
-            .settings(Settings.USUAL.with(Setting.SCALE, 0.5).given())
+            .settings(SettingValues.USUAL.with(Setting.SCALE, 0.5).given())
             .seed(7)
             .launch(launch)
             .build());

@@ -9,7 +9,7 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.Setting;
-import io.orcastrike.result.internal.Settings;
+import io.orcastrike.result.internal.SettingValues;
 import io.orcastrike.result.internal.wording.ThresholdResults;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,9 +38,10 @@ record ComparedRuns(
   List<String> mismatches() {
     List<String> found = new ArrayList<>();
     mismatch("plans", info -> '"' + info.plan() + '"').ifPresent(found::add);
-    for (Setting<?> it : Settings.table(all().map(run -> Settings.of(run.info())).toList())) {
+    for (Setting<?> it :
+        SettingValues.table(all().map(run -> SettingValues.of(run.info())).toList())) {
       if (it.compared() == Setting.Compared.MUST_MATCH) {
-        mismatch(it.label() + "s", info -> Settings.of(info).words(it)).ifPresent(found::add);
+        mismatch(it.label() + "s", info -> SettingValues.of(info).words(it)).ifPresent(found::add);
       }
     }
     if (all().anyMatch(run -> run.info().isSmoke())) {

@@ -134,7 +134,7 @@ public final class RunComparer {
       return notComparable(comparison, mismatches);
     }
     History history = new History(earlier, accepted, mayDrift);
-    return new Differences(runs, history, ignoredParameters, settings).addTo(comparison, accepted);
+    return new RunChanges(runs, history, ignoredParameters, settings).addTo(comparison, accepted);
   }
 
   /**

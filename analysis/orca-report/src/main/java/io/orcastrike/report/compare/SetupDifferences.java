@@ -8,7 +8,7 @@ import io.orcastrike.result.ProbeResult;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.Setting;
-import io.orcastrike.result.internal.Settings;
+import io.orcastrike.result.internal.SettingValues;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,9 +38,9 @@ final class SetupDifferences {
     add(found, "test", first.test(), second.test());
     addFiles(found, first.lock(), second.lock());
     addEach(found, "parameter ", parameters(before, ignored), parameters(after, ignored));
-    Settings from = Settings.of(first);
-    Settings to = Settings.of(second);
-    for (Setting<?> it : Settings.table(List.of(from, to))) {
+    SettingValues from = SettingValues.of(first);
+    SettingValues to = SettingValues.of(second);
+    for (Setting<?> it : SettingValues.table(List.of(from, to))) {
       add(found, it.label(), from.words(it), to.words(it));
     }
     add(found, "planned", seconds(first), seconds(second));

@@ -13,7 +13,7 @@ import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.Setting;
-import io.orcastrike.result.internal.Settings;
+import io.orcastrike.result.internal.SettingValues;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -25,8 +25,8 @@ import java.util.function.Consumer;
 
 /**
  * A run simulated iteration by iteration, for tests of load and reach. Scenario "visit" has the
- * steps "list" and "buy" and the check "paid"; scenario "search" has only "list". Settings apply to
- * the workloads that are added after them.
+ * steps "list" and "buy" and the check "paid"; scenario "search" has only "list". SettingValues
+ * apply to the workloads that are added after them.
  */
 final class ModelledRun {
   private final SplittableRandom random;
@@ -215,7 +215,7 @@ final class ModelledRun {
         RunInfoData.builder("run", "shop")
             .planned(Duration.ofSeconds((long) planned))
             .settings(
-                Settings.USUAL
+                SettingValues.USUAL
                     .with(Setting.SCALE, scale)
                     .with(Setting.PAUSE_SCALE, pauseScale)
                     .with(Setting.ONLY, only)

@@ -41,7 +41,7 @@ import io.orcastrike.result.internal.RatesDataBuilder;
 import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.Setting;
-import io.orcastrike.result.internal.Settings;
+import io.orcastrike.result.internal.SettingValues;
 import io.orcastrike.result.internal.SlowIterationDataBuilder;
 import io.orcastrike.result.internal.SlowStepData;
 import io.orcastrike.result.internal.StatsData;
@@ -212,7 +212,7 @@ final class RandomReports {
         .startedAt(Instant.ofEpochSecond(whole() >> 30, random.nextInt(1_000_000_000)))
         .planned(Duration.ofNanos(random.nextLong(1L << 52)))
         .seed(random.nextLong())
-        .settings(Settings.USUAL.with(Setting.SCALE, random.nextDouble() * 10).given())
+        .settings(SettingValues.USUAL.with(Setting.SCALE, random.nextDouble() * 10).given())
         .parameters(map(this::text))
         .tags(map(this::text))
         .peak(Load.NONE.with(2.5, 3))

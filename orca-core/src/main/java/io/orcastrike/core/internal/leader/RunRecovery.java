@@ -68,6 +68,10 @@ public final class RunRecovery implements AutoCloseable {
       throw new FileAlreadyExistsException(
           result().toString(), null, "nothing to recover: the run already has a result");
     }
+    Optional<String> refusal = started.settings().overrides().settings().refusal();
+    if (refusal.isPresent()) {
+      throw new IOException(refusal.get() + ": " + folder);
+    }
   }
 
   /**

@@ -6,7 +6,7 @@ import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Workload;
 import io.orcastrike.result.internal.Setting;
-import io.orcastrike.result.internal.Settings;
+import io.orcastrike.result.internal.SettingValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ import java.util.Optional;
  */
 public record PlanOverrides(
     long seed,
-    Settings settings,
+    SettingValues settings,
     Optional<Duration> maxDuration,
     Optional<SteadyLoad> steady,
     List<Threshold> thresholds,
@@ -39,7 +39,7 @@ public record PlanOverrides(
   public PlanOverrides(long seed, double scale, Optional<Duration> maxDuration) {
     this(
         seed,
-        Settings.USUAL.with(Setting.SCALE, scale),
+        SettingValues.USUAL.with(Setting.SCALE, scale),
         maxDuration,
         Optional.empty(),
         List.of(),

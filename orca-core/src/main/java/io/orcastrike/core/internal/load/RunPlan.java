@@ -101,6 +101,10 @@ public final class RunPlan {
 
   private static RunPlan of(
       PlanPart part, PlanOverrides overrides, ClassLoader tests, SetUpRows made) {
+    Optional<String> refusal = overrides.settings().refusal();
+    if (refusal.isPresent()) {
+      throw new IllegalArgumentException(refusal.get());
+    }
     Plan overridden = overrides.of(part);
     List<Schedule> schedules = new ArrayList<>();
     long users = 0;

@@ -3,7 +3,7 @@ package io.orcastrike.core.internal.protocol;
 import io.orcastrike.core.internal.load.EncodedThreshold;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.SteadyLoad;
-import io.orcastrike.result.internal.Settings;
+import io.orcastrike.result.internal.SettingValues;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ public record EncodedOverrides(
   /** Copies the collections. */
   public EncodedOverrides {
     thresholds = List.copyOf(thresholds);
-    settings = new Settings(settings).given();
+    settings = new SettingValues(settings).given();
   }
 
   /** Encodes a run's overrides. */
@@ -62,7 +62,7 @@ public record EncodedOverrides(
   public PlanOverrides decode() {
     return new PlanOverrides(
         seed,
-        new Settings(settings).requireKnown(),
+        new SettingValues(settings),
         maxDurationMillis == 0
             ? Optional.empty()
             : Optional.of(Duration.ofMillis(maxDurationMillis)),

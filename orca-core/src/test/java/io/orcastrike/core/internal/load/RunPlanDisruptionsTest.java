@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.internal.Setting;
-import io.orcastrike.result.internal.Settings;
+import io.orcastrike.result.internal.SettingValues;
 import io.orcastrike.result.internal.period.ExcusedPeriods.Span;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +35,7 @@ class RunPlanDisruptionsTest {
   private static PlanOverrides overrides(Optional<SteadyLoad> steady, String... only) {
     return new PlanOverrides(
         1,
-        Settings.USUAL.with(Setting.ONLY, List.of(only)),
+        SettingValues.USUAL.with(Setting.ONLY, List.of(only)),
         Optional.empty(),
         steady,
         List.of(),
@@ -72,7 +72,7 @@ class RunPlanDisruptionsTest {
   void aRunsOwnThresholdMustNameOneOfThem() {
     List<Threshold> own = List.of(errorRate().atMost(0).during("restrat"));
     PlanOverrides overrides =
-        new PlanOverrides(1, Settings.USUAL, Optional.empty(), Optional.empty(), own, false);
+        new PlanOverrides(1, SettingValues.USUAL, Optional.empty(), Optional.empty(), own, false);
 
     assertThatThrownBy(() -> run(10, overrides)).hasMessageContaining("unknown disruption");
   }

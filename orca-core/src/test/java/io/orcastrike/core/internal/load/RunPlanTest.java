@@ -6,6 +6,7 @@ import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.p95;
 import static io.orcastrike.api.Rate.perSecond;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.orcastrike.api.ArrivalRate;
 import io.orcastrike.api.Feeder;
@@ -13,6 +14,7 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Row;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.result.internal.SettingValues;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -180,5 +182,17 @@ class RunPlanTest {
         .scenario(scenario, weight, _ -> {})
         .threshold(rule)
         .build();
+  }
+
+  @Test
+  void refusesASettingOfALaterRelease() {
+    SettingValues later = new SettingValues(Map.of("latency", List.of("20")));
+    PlanOverrides overrides =
+        new PlanOverrides(1, later, Optional.empty(), Optional.empty(), List.of(), false);
+    Plan plan = Plan.named("p").load("l", LoadProfile.iterations(1)).scenario("s", _ -> {}).build();
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> RunPlan.of(plan, overrides, getClass().getClassLoader(), SetUpRows.NONE))
+        .withMessage("the setting \"latency\" needs a later Orca");
   }
 }

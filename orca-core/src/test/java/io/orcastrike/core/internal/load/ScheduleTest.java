@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.result.internal.Setting;
-import io.orcastrike.result.internal.Settings;
+import io.orcastrike.result.internal.SettingValues;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -98,7 +98,7 @@ class ScheduleTest {
     PlanOverrides overrides =
         new PlanOverrides(
             seed,
-            Settings.USUAL.with(Setting.PAUSE_SCALE, pauseScale),
+            SettingValues.USUAL.with(Setting.PAUSE_SCALE, pauseScale),
             Optional.empty(),
             Optional.empty(),
             List.of(),

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
-import io.orcastrike.result.internal.Settings;
+import io.orcastrike.result.internal.SettingValues;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -104,7 +104,8 @@ class SteadyJourneysTest {
     double rate = 1.0 / (journey.toSeconds() + 30);
     SteadyLoad load = new SteadyLoad(rate, Duration.ZERO, journey, ofSeconds(30));
     PlanOverrides overrides =
-        new PlanOverrides(1, Settings.USUAL, Optional.empty(), Optional.of(load), List.of(), false);
+        new PlanOverrides(
+            1, SettingValues.USUAL, Optional.empty(), Optional.of(load), List.of(), false);
     Bench bench = new Bench(RunPlan.of(plan, overrides, getClass().getClassLoader()), 0, 1);
     bench.load.start();
     return bench.at(0).until(() -> waiting.get() == 1);

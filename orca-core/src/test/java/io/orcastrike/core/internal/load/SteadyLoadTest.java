@@ -20,7 +20,7 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Users;
-import io.orcastrike.result.internal.Settings;
+import io.orcastrike.result.internal.SettingValues;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -220,6 +220,7 @@ class SteadyLoadTest {
   }
 
   private static PlanOverrides overrides(Optional<SteadyLoad> load, Threshold... thresholds) {
-    return new PlanOverrides(1, Settings.USUAL, Optional.empty(), load, List.of(thresholds), false);
+    return new PlanOverrides(
+        1, SettingValues.USUAL, Optional.empty(), load, List.of(thresholds), false);
   }
 }

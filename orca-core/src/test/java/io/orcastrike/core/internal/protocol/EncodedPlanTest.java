@@ -23,7 +23,7 @@ import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.result.internal.Setting;
-import io.orcastrike.result.internal.Settings;
+import io.orcastrike.result.internal.SettingValues;
 import io.orcastrike.result.internal.period.ExcusedPeriods.Span;
 import java.util.Collections;
 import java.util.List;
@@ -135,7 +135,7 @@ class EncodedPlanTest {
     PlanOverrides overrides =
         new PlanOverrides(
             7,
-            Settings.USUAL.with(Setting.SCALE, 2.0).with(Setting.ONLY, names),
+            SettingValues.USUAL.with(Setting.SCALE, 2.0).with(Setting.ONLY, names),
             Optional.empty(),
             Optional.empty(),
             List.of(),

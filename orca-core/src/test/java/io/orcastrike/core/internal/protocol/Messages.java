@@ -18,7 +18,7 @@ import io.orcastrike.result.Launch;
 import io.orcastrike.result.LockedFile;
 import io.orcastrike.result.TargetMetric;
 import io.orcastrike.result.internal.Setting;
-import io.orcastrike.result.internal.Settings;
+import io.orcastrike.result.internal.SettingValues;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -53,7 +53,9 @@ final class Messages {
                 .overrides(
                     new PlanOverrides(
                         Long.MIN_VALUE,
-                        Settings.USUAL.with(Setting.SCALE, 0.5).with(Setting.ONLY, List.of("buy")),
+                        SettingValues.USUAL
+                            .with(Setting.SCALE, 0.5)
+                            .with(Setting.ONLY, List.of("buy")),
                         Optional.of(Duration.ofMinutes(1)),
                         Optional.of(
                             new SteadyLoad(1 / 3.0, Duration.ofSeconds(5), Duration.ofSeconds(30))),
@@ -102,7 +104,7 @@ final class Messages {
             .overrides(
                 new EncodedOverrides(
                     Long.MIN_VALUE,
-                    Settings.USUAL
+                    SettingValues.USUAL
                         .with(Setting.SCALE, 1e-300)
                         .with(Setting.PAUSE_SCALE, 0.25)
                         .given(),

@@ -13,7 +13,7 @@ import io.orcastrike.result.Stats;
 import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.Setting;
-import io.orcastrike.result.internal.Settings;
+import io.orcastrike.result.internal.SettingValues;
 import io.orcastrike.result.internal.wording.AnswerWording;
 import io.orcastrike.result.internal.wording.DisruptionWording;
 import io.orcastrike.result.internal.wording.Period;
@@ -105,7 +105,7 @@ public final class RunAnswer {
     }
     build(info).ifPresent(build -> lines.add("with the test " + build));
     if (!info.only().isEmpty()) {
-      lines.add(Settings.of(info).words(Setting.ONLY));
+      lines.add(SettingValues.of(info).words(Setting.ONLY));
     }
     for (Fault omitted : report.faults(Fault.ThresholdsOmitted.class)) {
       lines.add(new ReportedFault(report, omitted).text());

@@ -2,7 +2,7 @@ package io.orcastrike.report.internal.html;
 
 import io.orcastrike.report.internal.format.HtmlWriter;
 import io.orcastrike.result.RunInfo;
-import io.orcastrike.result.internal.Settings;
+import io.orcastrike.result.internal.SettingValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +20,8 @@ final class RunDetailsSection {
     html.term("parameters", pairs(info.parameters()));
     html.term("tags", pairs(info.tags()));
     html.term("note", info.note().isEmpty() ? List.of() : List.of(info.note()));
-    Settings settings = Settings.of(info);
-    Settings.table(List.of(settings)).stream()
+    SettingValues settings = SettingValues.of(info);
+    SettingValues.table(List.of(settings)).stream()
         .filter(it -> settings.given().containsKey(it.key()))
         .forEach(it -> html.term(it.label(), List.of(settings.words(it))));
     html.term("seed", List.of(Long.toString(info.seed())));

@@ -5,7 +5,7 @@ import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.Setting;
-import io.orcastrike.result.internal.Settings;
+import io.orcastrike.result.internal.SettingValues;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 
 /** The load that a run was given. A baseline compares two runs of a plan only if it is equal. */
 public record RunLoad(
-    Map<String, String> parameters, Duration duration, Settings settings, List<String> workloads) {
+    Map<String, String> parameters,
+    Duration duration,
+    SettingValues settings,
+    List<String> workloads) {
   private static final int MAX_SHOWN = 60;
 
   /** The digest has these even if they have their usual values. */
@@ -29,7 +32,7 @@ public record RunLoad(
     RunInfo info = report.info();
     Map<String, String> parameters = ComparedParameters.of(info, ignored);
     List<String> workloads = report.workloads().keySet().stream().sorted().toList();
-    return new RunLoad(parameters, info.planned(), Settings.of(info), workloads);
+    return new RunLoad(parameters, info.planned(), SettingValues.of(info), workloads);
   }
 
   /** Returns the load of a run, without any parameter. */
@@ -76,7 +79,7 @@ public record RunLoad(
     Map<String, String> words = new TreeMap<>();
     parameters.forEach((name, value) -> words.put("parameter " + name, value));
     words.put("duration", Formats.duration(duration));
-    Settings.table(List.of(settings))
+    SettingValues.table(List.of(settings))
         .forEach(setting -> words.put(setting.label(), settings.words(setting)));
     words.put("workloads", String.join(", ", workloads));
     return words;

@@ -38,7 +38,7 @@ import io.orcastrike.result.internal.RunInfoData;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.RunReportDataBuilder;
 import io.orcastrike.result.internal.Setting;
-import io.orcastrike.result.internal.Settings;
+import io.orcastrike.result.internal.SettingValues;
 import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.result.internal.ThresholdResultDataBuilder;
@@ -385,7 +385,7 @@ class RunAnswerTest {
             .faults(List.of(new Fault.UsersDelayed("buyers", 0.4)));
     invalid.info(
         RunInfoData.toBuilder(invalid.build().info())
-            .settings(Settings.USUAL.with(Setting.SCALE, 0.2).given())
+            .settings(SettingValues.USUAL.with(Setting.SCALE, 0.2).given())
             .build());
 
     assertThat(next(invalid)).contains("orca run Shop.java --scale 0.1");

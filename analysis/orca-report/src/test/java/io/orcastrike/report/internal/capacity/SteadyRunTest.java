@@ -33,7 +33,7 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.Setting;
-import io.orcastrike.result.internal.Settings;
+import io.orcastrike.result.internal.SettingValues;
 import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
@@ -185,7 +185,9 @@ class SteadyRunTest {
             new PlanOverrides(7, 0.5, Optional.of(HOLD)),
             new PlanOverrides(
                 7,
-                Settings.USUAL.with(Setting.PAUSE_SCALE, 0.25).with(Setting.ONLY, List.of("a b")),
+                SettingValues.USUAL
+                    .with(Setting.PAUSE_SCALE, 0.25)
+                    .with(Setting.ONLY, List.of("a b")),
                 Optional.empty(),
                 Optional.of(new SteadyLoad(1 / 3.0, SETTLE, Duration.ofMinutes(2), HOLD)),
                 List.of(

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.internal.ParameterNames;
 import io.orcastrike.result.internal.Setting;
-import io.orcastrike.result.internal.Settings;
+import io.orcastrike.result.internal.SettingValues;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -14,21 +14,22 @@ class RunLoadTest {
   /** Any change to this text would start a new history for every user. */
   @Test
   void keepsTheTextThatNamesAHistory() {
-    Settings settings = Settings.USUAL.with(Setting.SCALE, 0.5).with(Setting.ONLY, List.of("buy"));
+    SettingValues settings =
+        SettingValues.USUAL.with(Setting.SCALE, 0.5).with(Setting.ONLY, List.of("buy"));
 
     assertThat(load(settings).canonical()).isEqualTo("[{rate=20}, PT1M30S, 0.5, 1.0, [buy]]");
   }
 
   @Test
   void keepsARunWithALaterSettingApart() {
-    Settings later = new Settings(Map.of("latency", List.of("20")));
+    SettingValues later = new SettingValues(Map.of("latency", List.of("20")));
 
-    assertThat(load(later).canonical()).isNotEqualTo(load(Settings.USUAL).canonical());
-    assertThat(load(Settings.USUAL).changesFrom(load(later)))
+    assertThat(load(later).canonical()).isNotEqualTo(load(SettingValues.USUAL).canonical());
+    assertThat(load(SettingValues.USUAL).changesFrom(load(later)))
         .containsExactly("the latency setting changed from 20 to unset");
   }
 
-  private static RunLoad load(Settings settings) {
+  private static RunLoad load(SettingValues settings) {
     return new RunLoad(Map.of("rate", "20"), Duration.ofSeconds(90), settings, List.of("shop"));
   }
 

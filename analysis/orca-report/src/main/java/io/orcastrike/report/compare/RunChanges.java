@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** What changed between runs that can be compared, and whether that is worse. */
-final class Differences {
+final class RunChanges {
   private final ComparedRuns runs;
   private final Set<String> ignoredParameters;
   private final CompareSettings settings;
@@ -28,7 +28,7 @@ final class Differences {
   private final CostComparer costs;
   private final RedirectChanges redirects;
 
-  Differences(
+  RunChanges(
       ComparedRuns runs, History history, Set<String> ignoredParameters, CompareSettings settings) {
     RunReport before = runs.before();
     RunReport after = runs.after();

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The servers and proxies of Maven's settings. Withholds the secrets that the settings left
  * unresolved, and explains what follows.
  */
-final class Logins {
+final class MavenLogins {
   // Both are narrower than Maven's syntax, since a plain password may contain braces.
   private static final Pattern VARIABLE =
       Pattern.compile("\\$\\{env\\.[^}]+}|(?<!\\S)\\$\\{[\\w.-]+}$");
@@ -38,7 +38,7 @@ final class Logins {
   // By the id of a server, or the host and port of a proxy.
   private final Map<String, Cause> causes = new HashMap<>();
 
-  Logins(Settings settings) throws TestNotFoundException {
+  MavenLogins(Settings settings) throws TestNotFoundException {
     for (Server each : settings.getServers()) {
       if (each.getConfiguration() instanceof Xpp3Dom configuration) {
         addHeaders(each.getId(), configuration.getChild("httpHeaders"));

@@ -16,15 +16,15 @@ import java.util.stream.Stream;
  *
  * @param given the values that are not the usual ones, sorted by key
  */
-public record Settings(Map<String, List<String>> given) {
-  public static final Settings USUAL = new Settings(Map.of());
+public record SettingValues(Map<String, List<String>> given) {
+  public static final SettingValues USUAL = new SettingValues(Map.of());
 
   /**
    * Copies the map.
    *
    * @throws IllegalArgumentException if a value is malformed
    */
-  public Settings {
+  public SettingValues {
     Map<String, List<String>> copy = new TreeMap<>();
     given.forEach((key, texts) -> copy.put(key, List.copyOf(texts)));
     for (Setting<?> setting : Setting.ALL) {
@@ -33,8 +33,8 @@ public record Settings(Map<String, List<String>> given) {
     given = Collections.unmodifiableMap(copy);
   }
 
-  public static Settings of(RunInfo run) {
-    return new Settings(((RunInfoData) run).settings());
+  public static SettingValues of(RunInfo run) {
+    return new SettingValues(((RunInfoData) run).settings());
   }
 
   public <T> T get(Setting<T> setting) {
@@ -42,13 +42,13 @@ public record Settings(Map<String, List<String>> given) {
     return texts == null ? setting.usual() : setting.decode().apply(texts);
   }
 
-  public <T> Settings with(Setting<T> setting, T value) {
+  public <T> SettingValues with(Setting<T> setting, T value) {
     Map<String, List<String>> changed = new TreeMap<>(given);
     changed.remove(setting.key());
     if (!value.equals(setting.usual())) {
       changed.put(setting.key(), setting.encode().apply(value));
     }
-    return new Settings(changed);
+    return new SettingValues(changed);
   }
 
   /** Describes a setting's value to people. */
@@ -56,23 +56,14 @@ public record Settings(Map<String, List<String>> given) {
     return setting.words().apply(get(setting));
   }
 
-  /**
-   * Returns these settings, to run a test with them.
-   *
-   * @throws IllegalArgumentException if one is of a later release, and so would be ignored
-   */
-  public Settings requireKnown() {
-    List<String> later = laterKeys().toList();
-    if (!later.isEmpty()) {
-      throw new IllegalArgumentException(
-          "the setting \"%s\" needs a later Orca".formatted(later.getFirst()));
-    }
-    return this;
+  /** Says why this release cannot plan the load, if it would have to ignore a setting. */
+  public Optional<String> refusal() {
+    return laterKeys().findFirst().map("the setting \"%s\" needs a later Orca"::formatted);
   }
 
   /** Returns the table of settings, and then those of a later release that any of these have. */
-  public static List<Setting<?>> table(List<Settings> runs) {
-    Stream<String> later = runs.stream().flatMap(Settings::laterKeys).distinct();
+  public static List<Setting<?>> table(List<SettingValues> runs) {
+    Stream<String> later = runs.stream().flatMap(SettingValues::laterKeys).distinct();
     return Stream.concat(Setting.ALL.stream(), later.map(Setting::later)).toList();
   }
 

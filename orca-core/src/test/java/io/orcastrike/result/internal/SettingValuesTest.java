@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class SettingsTest {
+class SettingValuesTest {
   @Test
   void theTableHasEverySetting() {
     assertThat(Stream.of(Setting.class.getFields()).filter(it -> it.getType() == Setting.class))
@@ -18,9 +18,10 @@ class SettingsTest {
   @Test
   void keepsValuesExactly() {
     List<String> names = List.of("a,b", " ", "\"");
-    Settings settings = Settings.USUAL.with(Setting.SCALE, 1 / 3.0).with(Setting.ONLY, names);
+    SettingValues settings =
+        SettingValues.USUAL.with(Setting.SCALE, 1 / 3.0).with(Setting.ONLY, names);
 
-    Settings sent = new Settings(settings.given());
+    SettingValues sent = new SettingValues(settings.given());
 
     assertThat(sent.get(Setting.SCALE)).isEqualTo(1 / 3.0);
     assertThat(sent.get(Setting.ONLY)).isEqualTo(names);
@@ -29,22 +30,13 @@ class SettingsTest {
 
   @Test
   void aUsualValueIsTheSameAsNone() {
-    assertThat(Settings.USUAL.with(Setting.SCALE, 2.0).with(Setting.SCALE, 1.0))
-        .isEqualTo(Settings.USUAL);
+    assertThat(SettingValues.USUAL.with(Setting.SCALE, 2.0).with(Setting.SCALE, 1.0))
+        .isEqualTo(SettingValues.USUAL);
   }
 
   @Test
   void rejectsAMalformedValue() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> new Settings(Map.of("scale", List.of("half"))));
-  }
-
-  @Test
-  void runsNoTestWithALaterSetting() {
-    Settings later = new Settings(Map.of("latency", List.of("20")));
-
-    assertThatIllegalArgumentException()
-        .isThrownBy(later::requireKnown)
-        .withMessage("the setting \"latency\" needs a later Orca");
+        .isThrownBy(() -> new SettingValues(Map.of("scale", List.of("half"))));
   }
 }
