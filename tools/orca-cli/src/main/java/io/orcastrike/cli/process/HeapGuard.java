@@ -32,6 +32,7 @@ public final class HeapGuard implements Thread.UncaughtExceptionHandler {
 
   /** Guards the process from now on. */
   public static HeapGuard install() {
+    var _ = Shortage.values(); // a class cannot be initialized once the heap is full
     HeapGuard guard = new HeapGuard();
     Thread.setDefaultUncaughtExceptionHandler(guard);
     return guard;
