@@ -19,7 +19,8 @@ final class FieldSyntax {
           FieldSyntax::javaScriptString,
           FieldSyntax::jsonNumber,
           FieldSyntax::stringWithinJson,
-          FieldSyntax::xmlText);
+          FieldSyntax::xmlText,
+          FieldSyntax::credentials);
 
   /** Where only the value can stand. */
   static final List<Function<TextCursor, @Nullable Value>> VALUE_ONLY =
@@ -31,6 +32,7 @@ final class FieldSyntax {
 
   private static final List<String> SCHEMES = List.of("Bearer ", "Basic ", "Token ", "ApiKey ");
   private static final String QUOTES = "\"'";
+  private static final String END_OF_ASSIGNMENT = BLANKS + QUOTES + "&<>;{}";
 
   // A search that can fail has a limit, so that the time stays linear in the length of the text.
   private static final int MAX_SHORT_SEARCH = 200;
@@ -131,6 +133,12 @@ final class FieldSyntax {
     return value.isEmpty() ? null : new Value(value, start, false);
   }
 
+  /** Reads {@code Name: Bearer value}, a header that a sentence quotes. */
+  private static @Nullable Value credentials(TextCursor text) {
+    boolean hasScheme = text.skipColon() && (text.skip("Bearer ") || text.skip("Basic "));
+    return hasScheme ? upTo(text, BLANKS + "\"'\\<>{},;") : null;
+  }
+
   /** Reads {@code <input name="name" value="value">}, or the content of a meta element. */
   private static @Nullable Value htmlAttribute(TextCursor text) {
     text.skipOneOf(QUOTES);
@@ -171,12 +179,22 @@ final class FieldSyntax {
 
   /** Reads {@code name=value} in a query, a form, a cookie or an attribute, but no placeholder. */
   private static @Nullable Value assignment(TextCursor text) {
-    if (text.skip("=")) {
-      text.skipOneOf(QUOTES);
-    } else if (!text.skip("%3D")) {
-      return null;
+    if (!text.skip("=")) {
+      return text.skip("%3D") ? upTo(text, END_OF_ASSIGNMENT) : null;
     }
-    return upTo(text, BLANKS + "\"'&<>;{}");
+    int quote = text.at();
+    text.skipOneOf(QUOTES);
+    String opening = text.since(quote);
+    Value word = upTo(text, END_OF_ASSIGNMENT);
+    if (word == null || opening.isEmpty()) {
+      return word;
+    }
+    // A value in quotes may have blanks and signs.
+    TextCursor rest = text.within(MAX_SHORT_SEARCH);
+    rest.skipAllBut(QUOTES + "\r\n");
+    Value whole = value(rest, word.start(), word.start());
+    // A quote before a word opens the next string, as in "/a?token=", "page".
+    return rest.skip(opening) && !rest.skipAll(FieldSyntax::isWordCharacter) ? whole : word;
   }
 
   /** Reads {@code "names": ["a", "b"]}. The list ends before the first item that is no string. */

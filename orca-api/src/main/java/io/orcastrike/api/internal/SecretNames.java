@@ -306,6 +306,7 @@ public final class SecretNames {
                     ? Stream.of(each.getValue())
                     : SecretField.inParameter(Addresses.maskPasswords(each.getValue())).stream()
                         .map(SecretField::value)
-                        .filter(value -> !value.contains(Tokens.MASK)));
+                        .filter(value -> !value.contains(Tokens.MASK)))
+        .distinct();
   }
 }

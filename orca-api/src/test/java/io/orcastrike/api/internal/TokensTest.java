@@ -37,6 +37,9 @@ class TokensTest {
         "[\"{\\\"Authorization\\\":\\\"Basic X\\\"}\"]",
         "{headers: {Authorization: 'ApiKey X",
         "Login{token=X}",
+        "Authorization: Bearer X was rejected",
+        "{\"error\":\"bad header Proxy-Authorization: Basic X\"}",
+        "password='X is cut off",
         "{\"credentials\":[{\"type\":\"password\",\"temporary\":false,\"value\":\"X\"}]}",
         "[{\"value\":\"X\",\"type\":\"password\"},{\"value\":\"a1\",\"type\":\"city\"}]",
         "on field 'newPassword': rejected value [X]; on field 'zip': rejected value [1a]",
@@ -48,6 +51,12 @@ class TokensTest {
       })
   void masksOnlyTheToken(String text) {
     assertThat(mask(text.replace("X", "a1/b+c!="))).isEqualTo(text.replace("X", "***"));
+  }
+
+  @Test
+  void masksAllOfAValueInQuotes() {
+    assertThat(mask("DB_PASS='two words&9' denied to user='ann'"))
+        .isEqualTo("DB_PASS='***' denied to user='ann'");
   }
 
   @Test
@@ -133,6 +142,9 @@ class TokensTest {
         "{\"number\":\"4000056655665557\",\"orderId\":4000056655665556,\"card\":\"visa-1\"}",
         "on field 'password': rejected value [null]; codes [NotNull]",
         "cannot read keyJson",
+        "Authorization: Bearer token expected; send Authorization: Bearer <token>",
+        "WWW-Authenticate: Basic realm=\"shop\"",
+        "{\"next\":\"/a?token=\", \"page\": 2}",
         "{\"authorization\":\"Token expired\"}",
         "Unexpected token: '<'; no courier for pincode=560001",
         "GET /items?pageToken={page}"
@@ -142,7 +154,19 @@ class TokensTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"token", "token\":\"", "<token ", "<", "eyJ", "\\\\", "token=", " "})
+  @ValueSource(
+      strings = {
+        "token",
+        "token\":\"",
+        "<token ",
+        "<",
+        "eyJ",
+        "\\\\",
+        "token=",
+        "token='a ",
+        "token: Bearer ",
+        " "
+      })
   @Timeout(30)
   void copesWithAHostileText(String piece) {
     assertThat(mask("{\"token\":\"" + piece.repeat(100_000) + " x")).endsWith(" x");

@@ -3,6 +3,7 @@ package io.orcastrike.result.internal.wording;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Answer;
 import io.orcastrike.result.Answer.Line;
+import io.orcastrike.result.DisruptionResult;
 import io.orcastrike.result.DroneResult;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
@@ -186,13 +187,16 @@ public record Trust(RunReport report) {
 
   private String general() {
     long dropped = report.iterationTotals().dropped().total();
+    boolean isDisrupted = report.disruptions().stream().anyMatch(DisruptionResult::hasBegun);
     return switch (report.validity()) {
       case AS_PLANNED -> isUsable() ? onTime(dropped) : "the figures cannot be judged";
       case LATE, UNDECIDED -> "";
       case NOT_AS_PLANNED ->
           dropped == 0
               ? "the load was not the one in the plan"
-              : Formats.plural(dropped, "planned iteration") + " did not start";
+              : Formats.plural(dropped, "planned iteration")
+                  + " did not start"
+                  + (isDisrupted ? ", counting any in the excused period" : "");
       case INCOMPLETE -> "data is missing";
       case PARTIAL ->
           sentAllLoad()

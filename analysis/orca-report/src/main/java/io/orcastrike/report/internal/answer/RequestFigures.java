@@ -8,6 +8,7 @@ import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.limit.ChartedLimit;
 import io.orcastrike.report.internal.table.Table;
+import io.orcastrike.result.DisruptionResult;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.StatsData;
@@ -234,7 +235,9 @@ final class RequestFigures {
     if (rows.size() > 1) {
       note.add(
           Formats.plural(count, "request")
-              + " in all"
+              + (report.disruptions().stream().anyMatch(DisruptionResult::hasBegun)
+                  ? " outside the excused period"
+                  : " in all")
               + (failed == 0 ? "" : ", of which %s failed".formatted(Formats.count(failed))));
     }
     rate(all).map(it -> it + " during the load").ifPresent(note::add);

@@ -74,7 +74,8 @@ public record ThresholdFigures(RunReport report) {
   /** Returns what follows its name if its figure leaves out excused failures; may be empty. */
   private String notCounted(ThresholdResult threshold) {
     long failures = new ExcusedFailures(report.disruptions()).leftOutBy(threshold);
-    return failures == 0 ? "" : ", without " + Formats.plural(failures, "excused failure");
+    String noun = RequestFigures.excused(failures == 1 ? "failure" : "failures", report);
+    return failures == 0 ? "" : ", without %s %s".formatted(Formats.count(failures), noun);
   }
 
   /** Explains limits that held beside a service that was in trouble; may be empty. */
