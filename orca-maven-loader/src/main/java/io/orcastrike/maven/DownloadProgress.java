@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
 import org.eclipse.aether.AbstractRepositoryListener;
 import org.eclipse.aether.RepositoryEvent;
 import org.eclipse.aether.RepositoryListener;
@@ -26,7 +25,7 @@ final class DownloadProgress {
 
   private final String wanted;
   private final MavenLoaderSettings options;
-  private final ReentrantLock lock = new ReentrantLock();
+  private final Object lock = new Object();
   private volatile boolean cancelled;
 
   // All below are guarded by the lock.
@@ -56,19 +55,15 @@ final class DownloadProgress {
 
   /** Reports the last line, if anything had to be fetched. */
   void end() {
-    lock.lock();
-    try {
+    synchronized (lock) {
       if (bytes > 0) {
         options.progress().accept(text());
       }
-    } finally {
-      lock.unlock();
     }
   }
 
   String text() {
-    lock.lock();
-    try {
+    synchronized (lock) {
       List<String> parts = new ArrayList<>();
       if (expected > 0) {
         parts.add(files.size() + " of " + Formats.plural(expected, "file"));
@@ -77,32 +72,24 @@ final class DownloadProgress {
       }
       parts.add(Formats.bytes(bytes) + (from.isEmpty() ? " fetched" : " from " + from));
       return wanted + ": " + String.join(", ", parts);
-    } finally {
-      lock.unlock();
     }
   }
 
   /** Tells whether the download was cancelled for exceeding the size limit. */
   boolean isOverLimit() {
-    lock.lock();
-    try {
+    synchronized (lock) {
       return overLimit;
-    } finally {
-      lock.unlock();
     }
   }
 
   private void update(Runnable change) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       change.run();
       long now = options.clock().nanos();
       if (now - nextNanos >= 0 && bytes > 0 && !cancelled) {
         nextNanos = now + PAUSE_NANOS;
         options.progress().accept(text());
       }
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -126,14 +113,11 @@ final class DownloadProgress {
 
   /** Throws if the download is cancelled, or the additional bytes would exceed the limit. */
   private void checkLimit(long more) throws TransferCancelledException {
-    lock.lock();
-    try {
+    synchronized (lock) {
       overLimit |= bytes + more > options.maxBytes();
       if (cancelled || overLimit) {
         throw new TransferCancelledException("resolution was cancelled");
       }
-    } finally {
-      lock.unlock();
     }
   }
 
