@@ -1,11 +1,8 @@
 package io.orcastrike.maven;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.URLDecoder;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +10,6 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.maven.repository.supplier.RepositorySystemSupplier;
 import org.apache.maven.repository.supplier.SessionBuilderSupplier;
@@ -30,6 +26,7 @@ import org.eclipse.aether.RepositorySystemSession.SessionBuilder;
 import org.eclipse.aether.repository.MirrorSelector;
 import org.eclipse.aether.repository.RemoteRepository;
 import org.eclipse.aether.repository.RepositoryPolicy;
+import org.eclipse.aether.spi.connector.transport.TransporterFactory;
 import org.eclipse.aether.util.repository.DefaultMirrorSelector;
 import org.eclipse.aether.util.repository.SimpleResolutionErrorPolicy;
 import org.jspecify.annotations.Nullable;
@@ -39,8 +36,6 @@ import org.jspecify.annotations.Nullable;
  * profiles.
  */
 final class Repositories implements AutoCloseable {
-  private static final Pattern ESCAPED_LETTERS = Pattern.compile("(?i)(?:%[89a-f]\\p{XDigit}){2,}");
-
   private static final RemoteRepository CENTRAL =
       remote("central", "https://repo.maven.apache.org/maven2", true, false);
 
@@ -55,7 +50,7 @@ final class Repositories implements AutoCloseable {
     Settings settings = MavenSettings.read(options);
     MirrorSelector mirrors = mirrors(settings);
     this.logins = new MavenLogins(settings);
-    this.system = new RepositorySystemSupplier().get();
+    this.system = newSystem();
     SessionBuilder builder =
         new SessionBuilderSupplier(system)
             .get()
@@ -75,6 +70,17 @@ final class Repositories implements AutoCloseable {
     logins.addTo(builder);
     this.session = builder.build();
     this.all = system.newResolutionRepositories(session, declared(settings, options, mirrors));
+  }
+
+  private static RepositorySystem newSystem() {
+    return new RepositorySystemSupplier() {
+      @Override
+      protected Map<String, TransporterFactory> createTransporterFactories() {
+        Map<String, TransporterFactory> factories = super.createTransporterFactories();
+        factories.computeIfPresent("file", (_, files) -> new FolderTransports(files));
+        return factories;
+      }
+    }.get();
   }
 
   /** Sets the resolver's options. As in Maven, profiles and system properties may add others. */
@@ -140,7 +146,7 @@ final class Repositories implements AutoCloseable {
 
   private static RemoteRepository remote(
       String id, String url, boolean releases, boolean snapshots) {
-    return new RemoteRepository.Builder(id, "default", withLetters(url))
+    return new RemoteRepository.Builder(id, "default", url)
         .setReleasePolicy(policy(releases))
         .setSnapshotPolicy(policy(snapshots))
         .build();
@@ -149,13 +155,6 @@ final class Repositories implements AutoCloseable {
   private static RepositoryPolicy policy(boolean isEnabled) {
     return new RepositoryPolicy(
         isEnabled, RepositoryPolicy.UPDATE_POLICY_ALWAYS, RepositoryPolicy.CHECKSUM_POLICY_FAIL);
-  }
-
-  /** Resolver would read the two escapes of a letter such as "ü" in a file URL as two letters. */
-  private static String withLetters(String url) {
-    return url.startsWith("file:")
-        ? ESCAPED_LETTERS.matcher(url).replaceAll(found -> URLDecoder.decode(found.group(), UTF_8))
-        : url;
   }
 
   RepositorySystem system() {

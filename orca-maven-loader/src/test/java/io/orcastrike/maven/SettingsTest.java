@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -239,6 +240,21 @@ class SettingsTest {
     mirror(mirrored);
 
     assertFound(machine.loader().snapshots(snapshots).repository("acme", server.url() + "/unused"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Jo%20M%C3%BCller", "Jo%20Müller"})
+  @EnabledIfSystemProperty(named = "sun.jnu.encoding", matches = "UTF-8")
+  void findsAFolderHoweverItsUrlIsEscaped(String name) throws Exception {
+    RepositoryFolder tests = new RepositoryFolder(folder.resolve("Jo Müller"));
+    tests.deploy(Artifact.test(TEST, "com.acme.ShopTest"));
+    String url = folder.toUri() + name;
+
+    assertFound(machine.loader().repository("tests", url));
+    Machine other = Machine.in(folder.resolve("other"));
+    other.configure(
+        "", "<mirror><id>m</id><mirrorOf>central</mirrorOf><url>%s</url></mirror>".formatted(url));
+    assertFound(other.loader());
   }
 
   @Test

@@ -44,9 +44,12 @@ class SwarmJobTest {
           SwarmTarget.TEST.replace("public Plan", setUp + " public Plan"));
       swarm.add("d1", Map.of(), "--accept-inline", "--run-within", "20s");
       swarm.leads("Calls.java");
+      // The leader starts first, so that its start does not use up the drone's time.
+      SwarmProcess leader = swarm.lead("--quorum", "1", "--param", "length=1s");
+      leader.awaitText("waiting for 1 drone");
       swarm.drones();
 
-      SwarmResult result = SwarmResult.of(swarm.lead("--quorum", "1", "--param", "length=1s"));
+      SwarmResult result = SwarmResult.of(leader);
 
       assertThat(result.verdict()).as(result.reasons()).isEqualTo("PASSED");
     }
