@@ -164,7 +164,10 @@ final class SwarmProcesses implements AutoCloseable {
   SwarmProcess leadWhole(double seconds, String... flags) throws Exception {
     newTarget();
     SwarmProcess leader = lead(flags);
-    leader.awaitEndOr(() -> target.numbers().size() >= seconds * SwarmTarget.RATE);
+    leader.awaitEndOr(
+        () ->
+            target.numbers().size() >= seconds * SwarmTarget.RATE
+                && drones.values().stream().noneMatch(drone -> target.arrivals(drone).isEmpty()));
     assertThat(drones.values())
         .as("drones that must have begun%s", said())
         .noneMatch(drone -> target.arrivals(drone).isEmpty());
