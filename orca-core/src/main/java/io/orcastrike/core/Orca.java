@@ -590,7 +590,9 @@ public final class Orca {
      * @throws TestNotFoundException if there is no such test
      * @throws io.orcastrike.api.InvalidPlanException naming every mistake of the plan
      * @throws ParameterException if a parameter is missing or wrong
-     * @throws IllegalArgumentException if a feeder's file is missing or wrong
+     * @throws IllegalArgumentException if a feeder's file is missing or wrong, or the store asks
+     *     for a {@linkplain ResultStore#pairing pair} and the run has a swarm, a probe or a
+     *     disruption
      * @throws java.io.UncheckedIOException if the files in the run's folder cannot be created
      */
     public Run start() throws TestNotFoundException {

@@ -4,6 +4,7 @@ import io.orcastrike.core.config.RunState;
 import io.orcastrike.core.internal.leader.DroneSource;
 import io.orcastrike.core.internal.leader.JournalWriter;
 import io.orcastrike.core.internal.leader.Leader;
+import io.orcastrike.core.internal.leader.PairSide;
 import io.orcastrike.core.internal.leader.RunFolder;
 import io.orcastrike.core.internal.leader.RunSinks;
 import io.orcastrike.core.internal.leader.Termination.Stage;
@@ -16,6 +17,7 @@ import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultStore;
+import io.orcastrike.spi.ResultStore.Pairing;
 import io.orcastrike.spi.TestBundle;
 import io.orcastrike.spi.TestNotFoundException;
 import java.io.IOException;
@@ -23,6 +25,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -56,21 +60,50 @@ final class StartedRun implements Run {
   }
 
   static Run start(Orca.Builder asked) throws TestNotFoundException {
+    List<TestLifecycle> loaded = new ArrayList<>();
     try (TestBundle found = asked.loader.find(asked.test)) {
-      TestLifecycle test = TestLifecycle.loadToRun(found, asked.settings(found), asked.secrets);
       try {
-        return start(asked, test);
+        TestLifecycle test = TestLifecycle.loadToRun(found, asked.settings(found), asked.secrets);
+        loaded.add(test);
+        Optional<Pairing> pairing = asked.results.flatMap(ResultStore::pairing);
+        if (pairing.isEmpty()) {
+          return create(asked, test, () -> {}).begin();
+        }
+        Orca.Builder old = OldBuildRun.builder(asked, test, pairing.get());
+        loaded.add(TestLifecycle.loadToRun(found, old.settings(found), old.secrets));
+        return startPair(create(old, loaded.getLast(), () -> {}), asked, test, pairing.get());
       } catch (IOException e) {
-        test.discard();
+        loaded.forEach(TestLifecycle::discard);
         throw new UncheckedIOException(e);
-      } catch (RuntimeException | Error e) {
-        test.discard();
+      } catch (TestNotFoundException | RuntimeException | Error e) {
+        loaded.forEach(TestLifecycle::discard);
         throw e;
       }
     }
   }
 
-  private static Run start(Orca.Builder asked, TestLifecycle test) throws IOException {
+  /** Returns the new build's run, which stands for the pair. */
+  private static Run startPair(
+      StartedRun old, Orca.Builder asked, TestLifecycle test, Pairing pairing) throws IOException {
+    StartedRun run = create(asked, test, () -> pairing.listener().accept(old.await()));
+    PairSide.join(
+        old.leader.orElseThrow(), run.leader.orElseThrow(), pairing.parameters().keySet());
+    old.begin();
+    return run.begin();
+  }
+
+  private Run begin() {
+    Thread.ofPlatform().name("orca-leader").daemon().start(result);
+    return this;
+  }
+
+  /** What the leader's thread does between the report and the outcome. */
+  private interface BeforeOutcome {
+    void run() throws InterruptedException;
+  }
+
+  private static StartedRun create(Orca.Builder asked, TestLifecycle test, BeforeOutcome step)
+      throws IOException {
     String id = RunIds.at(Instant.EPOCH.plusNanos(asked.clock.wallNanos()));
     Optional<ResultStore> store = asked.results;
     RunFolder folder = new RunFolder(store.map(it -> it.folder(id)));
@@ -98,10 +131,7 @@ final class StartedRun implements Run {
                 test.plan().measuredFrom(),
                 test.mask()),
             asked.parameterListener);
-    StartedRun run =
-        new StartedRun(id, leader, () -> lead(leader, local, folder, log, sinks, store));
-    Thread.ofPlatform().name("orca-leader").daemon().start(run.result);
-    return run;
+    return new StartedRun(id, leader, () -> lead(leader, local, folder, log, sinks, store, step));
   }
 
   private static JournalWriter beginFiles(Orca.Builder asked, RunFolder folder) throws IOException {
@@ -119,12 +149,14 @@ final class StartedRun implements Run {
       RunFolder folder,
       JournalWriter log,
       RunSinks sinks,
-      Optional<ResultStore> store)
+      Optional<ResultStore> store,
+      BeforeOutcome step)
       throws InterruptedException {
     try (folder;
         log) {
       local.start();
       RunReport report = leader.lead();
+      step.run();
       RunOutcome outcome = sinks.end(report, store, () -> leader.termination().begin(Stage.SINKS));
       if (!outcome.deliveries().isResultUnsaved()) {
         folder.removeRecoveryFiles();

@@ -3,6 +3,7 @@ package io.orcastrike.report;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.core.internal.folder.Disk;
 import io.orcastrike.core.internal.folder.PrivateFolder;
+import io.orcastrike.core.internal.load.PairRefusedException;
 import io.orcastrike.core.internal.protocol.IntervalReader;
 import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.report.compare.BaselineResult;
@@ -53,27 +54,31 @@ public final class ResultFiles implements ResultStore {
 
   private final Function<String, Path> folders;
   private final Optional<Baseline> baseline;
+  private final Optional<OldBuild> oldBuild;
   private final Set<Path> written = new CopyOnWriteArraySet<>();
   private volatile Optional<Conclusion> lastRun = Optional.empty();
+  private volatile Optional<RunReport> oldRun = Optional.empty();
 
   // Guarded by this.
   private final List<String> warnings = new ArrayList<>();
   private boolean isDelivered;
   private Disk disk = () -> Long.MAX_VALUE;
 
-  private ResultFiles(Function<String, Path> folders, Optional<Baseline> baseline) {
+  private ResultFiles(
+      Function<String, Path> folders, Optional<Baseline> baseline, Optional<OldBuild> oldBuild) {
     this.folders = folders;
+    this.oldBuild = oldBuild;
     this.baseline = baseline;
   }
 
   /** Returns a store that writes into a folder, creating it if needed. */
   public static ResultFiles in(Path folder) {
-    return new ResultFiles(_ -> folder, Optional.empty());
+    return new ResultFiles(_ -> folder, Optional.empty(), Optional.empty());
   }
 
   /** Returns a store that writes into a subfolder named after the run's id. */
   public static ResultFiles under(Path parent) {
-    return new ResultFiles(parent::resolve, Optional.empty());
+    return new ResultFiles(parent::resolve, Optional.empty(), Optional.empty());
   }
 
   /**
@@ -82,6 +87,7 @@ public final class ResultFiles implements ResultStore {
    * anything was compared, {@code comparison.json}.
    *
    * @throws IllegalStateException if this store already has a baseline
+   * @throws IllegalArgumentException if it has an old build
    */
   @Experimental
   public ResultFiles against(Baseline stored) {
@@ -90,7 +96,42 @@ public final class ResultFiles implements ResultStore {
           "a run can have only one baseline; remove either the one in the code or the one in the"
               + " settings");
     }
-    return new ResultFiles(folders, Optional.of(stored));
+    return of(Optional.of(stored), oldBuild);
+  }
+
+  /**
+   * Returns a new store that makes its run a pair: the test also runs against the old build, in
+   * place of any earlier one. The store compares the two runs, and writes {@code comparison.json}
+   * too.
+   *
+   * @throws IllegalArgumentException if this store has a baseline
+   */
+  @Experimental
+  public ResultFiles against(OldBuild old) {
+    return of(baseline, Optional.of(old));
+  }
+
+  private ResultFiles of(Optional<Baseline> stored, Optional<OldBuild> old) {
+    if (stored.isPresent() && old.isPresent()) {
+      throw new PairRefusedException(
+          "a baseline: with two builds under load, its times would not be those of a single run");
+    }
+    return new ResultFiles(folders, stored, old);
+  }
+
+  @Override
+  @Experimental
+  public Optional<Pairing> pairing() {
+    return oldBuild.map(it -> new Pairing(it.parameters(), old -> oldRun = Optional.of(old)));
+  }
+
+  /** Returns the conclusion of a run that has no baseline. */
+  private Conclusion withoutBaseline(RunReport report, Deliveries deliveries) {
+    if (oldBuild.isEmpty()) {
+      return Conclusion.of(report, deliveries);
+    }
+    RunReport old = oldRun.orElseThrow(() -> new IllegalStateException("the old build never ran"));
+    return oldBuild.get().compare(old, report, deliveries);
   }
 
   @Override
@@ -103,7 +144,10 @@ public final class ResultFiles implements ResultStore {
   @Experimental
   public synchronized void saveDraft(RunReport report, Deliveries soFar) {
     disk = () -> Long.MAX_VALUE; // deletes nothing, since the sinks still read the intervals
-    writeAll(baseline.map(it -> it.compare(report, soFar)).orElse(Conclusion.of(report, soFar)));
+    writeAll(
+        baseline
+            .map(it -> it.compare(report, soFar))
+            .orElseGet(() -> withoutBaseline(report, soFar)));
   }
 
   /** Checks the baseline, and writes the files. If one cannot be written, the others still are. */
@@ -122,7 +166,7 @@ public final class ResultFiles implements ResultStore {
     Conclusion run =
         baseline
             .map(it -> it.check(report, deliveries, this::writeResult, folder))
-            .orElse(Conclusion.of(report, deliveries));
+            .orElseGet(() -> withoutBaseline(report, deliveries));
     lastRun = Optional.of(run);
     Deliveries saved = writeAll(run).deliveries().withWarnings(warnings);
     return new ConclusionAnswer(new Conclusion(report, saved, run.baseline())).outcome();

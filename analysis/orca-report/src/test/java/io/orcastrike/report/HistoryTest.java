@@ -15,6 +15,7 @@ import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.compare.SimulatedRun;
 import io.orcastrike.report.internal.answer.ConclusionAnswer;
+import io.orcastrike.report.internal.answer.StyledAnswer.Part;
 import io.orcastrike.report.internal.history.BaselinePath;
 import io.orcastrike.report.internal.history.HistoryFolder;
 import io.orcastrike.report.internal.history.Measure;
@@ -74,7 +75,10 @@ class HistoryTest {
         .returns(Optional.empty(), BaselineResult::reference)
         .returns(BaselineResult.Storage.INELIGIBLE, BaselineResult::storage);
     assertThat(new ConclusionAnswer(invalid).answer().baseline())
-        .isEqualTo("This run was not stored or compared, because it is invalid.");
+        .contains(
+            Part.of(
+                "Baseline",
+                List.of("This run was not stored or compared, because it is invalid.")));
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.orcastrike.api.internal.ParameterNames;
 import io.orcastrike.core.internal.settings.IgnoredSettings;
 import io.orcastrike.core.internal.settings.TestEnvironment;
 import io.orcastrike.report.Baseline;
+import io.orcastrike.report.OldBuild;
 import io.orcastrike.report.compare.CompareSettings;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -35,6 +37,9 @@ import java.util.stream.Stream;
  * @param reports the folder of all reports
  * @param parameters overrides for a test's own parameters
  * @param baseline what full runs are compared with
+ * @param against overrides for the parameters that select the old build of a pair
+ * @param limits the smallest changes that count
+ * @param accepts whether a run passes although it is worse or not comparable
  * @param variables the names of the environment variables that are not empty
  */
 record ExtensionSettings(
@@ -46,8 +51,12 @@ record ExtensionSettings(
     Path reports,
     Map<String, String> parameters,
     Optional<Baseline> baseline,
+    Map<String, String> against,
+    CompareSettings limits,
+    boolean accepts,
     Set<String> variables) {
   private static final String PARAMETER = "orca.param.";
+  private static final String AGAINST = "orca.against.";
   private static final List<String> KEYS =
       List.of(
           "orca.smoke",
@@ -95,6 +104,8 @@ record ExtensionSettings(
       choose(key, values).ifPresent(text -> texts.put(key, text));
     }
     Parameters read = Parameters.of(texts);
+    CompareSettings limits = limits(read, texts);
+    boolean accepts = read.flag("orca.baselineAccept", false);
     return new ExtensionSettings(
         read.flag("orca.smoke", false),
         read.number("orca.smoke.scale", 0.1),
@@ -104,8 +115,11 @@ record ExtensionSettings(
             ? Optional.of(read.duration("orca.maxLag", Duration.ZERO))
             : Optional.empty(),
         Path.of(texts.getOrDefault("orca.out", "target/orca")),
-        given(environment),
-        baseline(read, texts),
+        given(environment, PARAMETER),
+        baseline(read, texts, limits).map(it -> accepts ? it.accepting() : it),
+        given(environment, AGAINST),
+        limits,
+        accepts,
         variables.keySet());
   }
 
@@ -121,28 +135,38 @@ record ExtensionSettings(
         : values.stream().filter(text -> !text.isEmpty()).findFirst();
   }
 
-  private static Optional<Baseline> baseline(Parameters read, Map<String, String> texts) {
+  private static Optional<Baseline> baseline(
+      Parameters read, Map<String, String> texts, CompareSettings limits) {
     boolean readOnly = read.flag("orca.baselineReadOnly", false);
-    boolean accept = read.flag("orca.baselineAccept", false);
     String folder = texts.get("orca.baseline");
     if (folder == null) {
-      if (readOnly || accept) {
-        String flag = accept ? "orca.baselineAccept" : "orca.baselineReadOnly";
-        throw new ParameterException(flag + " requires orca.baseline");
+      if (readOnly) {
+        throw new ParameterException("orca.baselineReadOnly requires orca.baseline");
       }
       return Optional.empty();
     }
     Baseline named =
-        Baseline.in(Path.of(folder), limits(read, texts))
+        Baseline.in(Path.of(folder), limits)
             .ofModule(Path.of("")) // Maven, Gradle and IDEs run tests in their module's folder
             .ignoring(texts.getOrDefault("orca.baselineIgnore", "").split(",", -1));
-    named = readOnly ? named.readOnly() : named;
-    return Optional.of(accept ? named.accepting() : named);
+    return Optional.of(readOnly ? named.readOnly() : named);
+  }
+
+  /** Returns the old build that the code or these settings select, if they do. */
+  Optional<OldBuild> oldBuild(Map<String, String> inCode) {
+    Map<String, String> all = new HashMap<>(inCode);
+    ParameterNames.override(all, against);
+    return Optional.of(all)
+        .filter(it -> !it.isEmpty())
+        .map(it -> OldBuild.at(it, limits))
+        .map(it -> accepts ? it.accepting() : it);
   }
 
   private static CompareSettings limits(Parameters read, Map<String, String> texts) {
     CompareSettings limits = CompareSettings.DEFAULT;
-    limits = limits.minDifference(read.duration("orca.minDifference", limits.minDifference()));
+    if (texts.containsKey("orca.minDifference")) {
+      limits = limits.minDifference(read.duration("orca.minDifference", Duration.ZERO));
+    }
     String share = texts.get("orca.minChange");
     try {
       return share == null ? limits : limits.minChange(Formats.parseShare(share));
@@ -152,17 +176,18 @@ record ExtensionSettings(
   }
 
   /** Reads the parameters. System properties override variables. */
-  private static Map<String, String> given(TestEnvironment environment) {
-    Map<String, String> parameters = new HashMap<>(environment.parameters());
-    ParameterNames.override(parameters, parametersIn(System.getProperties()));
+  private static Map<String, String> given(TestEnvironment environment, String prefix) {
+    String ofVariables = prefix.toUpperCase(Locale.ROOT).replace('.', '_');
+    Map<String, String> parameters = new HashMap<>(environment.parameters(ofVariables));
+    ParameterNames.override(parameters, parametersIn(System.getProperties(), prefix));
     return parameters;
   }
 
-  private static Map<String, String> parametersIn(Properties properties) {
+  private static Map<String, String> parametersIn(Properties properties, String prefix) {
     Map<String, String> parameters = new HashMap<>();
     for (String key : properties.stringPropertyNames()) {
-      if (key.startsWith(PARAMETER)) {
-        parameters.put(key.substring(PARAMETER.length()), properties.getProperty(key, ""));
+      if (key.startsWith(prefix)) {
+        parameters.put(key.substring(prefix.length()), properties.getProperty(key, ""));
       }
     }
     return parameters;
@@ -186,13 +211,16 @@ record ExtensionSettings(
   List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     Properties all = platformFile();
-    for (String name : parametersIn(all).keySet()) {
-      warnings.add("ignoring " + PARAMETER + name + " in junit-platform.properties; use -D");
+    for (String prefix : List.of(PARAMETER, AGAINST)) {
+      for (String name : parametersIn(all, prefix).keySet()) {
+        warnings.add("ignoring " + prefix + name + " in junit-platform.properties; use -D");
+      }
     }
     all.putAll(System.getProperties());
     Set<String> names = new HashSet<>(all.stringPropertyNames());
     names.addAll(variables);
-    names.removeIf(name -> name.startsWith(PARAMETER));
+    names.removeIf(
+        name -> Stream.of(PARAMETER, AGAINST, "ORCA_AGAINST_").anyMatch(name::startsWith));
     Stream.of(KEYS, smoke ? GOAL_KEYS : List.<String>of())
         .flatMap(List::stream)
         .forEach(key -> names.removeIf(name -> ParameterNames.match(name, key)));
@@ -205,9 +233,22 @@ record ExtensionSettings(
     return warnings;
   }
 
-  /** Returns the settings for a test that is always a smoke run, and so has no baseline. */
+  /**
+   * Returns the settings for a test that is always a smoke run, and so is compared with nothing.
+   */
   ExtensionSettings withSmoke() {
     return new ExtensionSettings(
-        true, scale, duration, failures, lag, reports, parameters, Optional.empty(), variables);
+        true,
+        scale,
+        duration,
+        failures,
+        lag,
+        reports,
+        parameters,
+        Optional.empty(),
+        Map.of(),
+        limits,
+        false,
+        variables);
   }
 }

@@ -39,6 +39,8 @@ import org.junit.platform.commons.support.ReflectionSupport;
  *       Maven plugin; no baseline
  *   <li>{@code orca.param.NAME}: a parameter of every load test, overriding the test's value; as a
  *       system property, or in the variable {@code ORCA_PARAM_NAME} as on the command line
+ *   <li>{@code orca.against.NAME}: likewise, a parameter that selects the old build, and makes
+ *       every run a {@linkplain OrcaRunner#runAgainst pair}
  * </ul>
  *
  * <p>Orca warns of a setting that it does not apply, such as {@code orca.scale}.

@@ -7,6 +7,7 @@ import io.orcastrike.core.internal.settings.TestEnvironment;
 import io.orcastrike.core.internal.text.ForeignText;
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.CapacityFinder;
+import io.orcastrike.report.OldBuild;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.ResultFolder;
 import io.orcastrike.report.TextSummary;
@@ -85,9 +86,10 @@ public final class OrcaRunner {
    * Runs a load test to its end, and prints a summary. The run must pass; a {@linkplain
    * Orca.Builder#smoke smoke run} only has to work. External parameters override those given here,
    * and so do scale and duration of a smoke run. Secrets that the builder has no source for come
-   * from the environment. If {@code orca.baseline} is set, the run must also pass that baseline. If
-   * the builder has {@link ResultFiles} of its own, they take the place of those in {@code
-   * orca.out}. The builder is not changed.
+   * from the environment. If {@code orca.baseline} is set, the run must also pass that baseline,
+   * and {@code orca.against.NAME} makes it a {@linkplain #runAgainst pair}. If the builder has
+   * {@link ResultFiles} of its own, they take the place of those in {@code orca.out}. The builder
+   * is not changed.
    *
    * @throws AssertionError if the run does not pass, its deliveries {@linkplain Deliveries#failed
    *     failed}, or there is no such test
@@ -104,15 +106,44 @@ public final class OrcaRunner {
    * accepted too. {@link Verdict#SMOKE_BROKEN} counts as {@code FAILED}.
    */
   public RunReport run(Orca.Builder asked, Verdict expected) throws InterruptedException {
-    Optional<Baseline> baseline =
-        expected == Verdict.PASSED ? settings.baseline() : Optional.empty();
+    return run(asked, expected, Map.of());
+  }
+
+  /**
+   * Like {@link #run(Orca.Builder)}, but also runs the test against an {@link OldBuild}, at the
+   * same time. The new build must be no worse. A smoke run calls only the new build.
+   *
+   * @param oldBuild the parameters that select the old build; external ones override them
+   * @return the report of the new build's run
+   * @throws IllegalArgumentException if there are no such parameters, or the run has a swarm, a
+   *     probe, a disruption or a baseline
+   */
+  @Experimental
+  public RunReport runAgainst(Orca.Builder asked, Map<String, String> oldBuild)
+      throws InterruptedException {
+    if (oldBuild.isEmpty()) {
+      throw new IllegalArgumentException("oldBuild must not be empty");
+    }
+    return run(asked, Verdict.PASSED, oldBuild);
+  }
+
+  private RunReport run(Orca.Builder asked, Verdict expected, Map<String, String> against)
+      throws InterruptedException {
+    Optional<Baseline> baseline = settings.baseline().filter(_ -> expected == Verdict.PASSED);
+    Optional<OldBuild> old = settings.oldBuild(against).filter(_ -> expected == Verdict.PASSED);
+    if (settings.accepts()
+        && settings.baseline().isEmpty()
+        && settings.oldBuild(against).isEmpty()) {
+      warn("orca.baselineAccept does not apply to a run without a baseline or an old build");
+    }
     Orca.Builder run = configure(asked);
     if (settings.smoke()) {
       run.smoke(settings.failures()).scale(settings.scale()).maxDuration(settings.duration());
     }
     Optional<Path> own = run.results().isEmpty() ? Optional.of(nextFolder()) : Optional.empty();
     ResultFiles plain = own.map(ResultFiles::in).orElseGet(() -> files(asked));
-    ResultFiles files = isSmoke() ? plain : baseline.map(plain::against).orElse(plain);
+    ResultFiles stored = isSmoke() ? plain : baseline.map(plain::against).orElse(plain);
+    ResultFiles files = isSmoke() ? plain : old.map(stored::against).orElse(stored);
     Run ended;
     String link;
     turns.take(this);
@@ -136,8 +167,10 @@ public final class OrcaRunner {
     if (expected == Verdict.PASSED) {
       addToJob(() -> SummaryMarkdown.text(conclusion));
     }
-    if (isSmoke() && baseline.isPresent()) {
-      String warning = "a smoke run is not compared with the baseline: pass -Dorca.smoke=false";
+    if (isSmoke() && (baseline.isPresent() || !settings.against().isEmpty())) {
+      String warning =
+          "a smoke run is not compared with the %s: pass -Dorca.smoke=false"
+              .formatted(baseline.isPresent() ? "baseline" : "old build");
       warn(warning);
       addToJob(() -> "⚠️ " + warning + "\n");
     }

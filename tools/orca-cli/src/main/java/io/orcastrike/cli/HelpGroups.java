@@ -34,7 +34,7 @@ final class HelpGroups {
           new Group("Tune the search", "precision hold settle trials repeats"),
           new Group(
               "Compare runs",
-              "baseline baseline-read-only baseline-accept baseline-ignore min-change"
+              "against baseline baseline-read-only baseline-accept baseline-ignore min-change"
                   + " min-difference"),
           new Group(
               "Adjust or debug a run",

@@ -7,12 +7,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How a run fared against a baseline. Immutable.
+ * How a run fared against a baseline, or against the old build of a pair. Immutable.
  *
  * @param outcome that of the comparison, or {@code NOT_COMPARABLE} if no stored run could be read;
  *     empty if there was nothing to compare
  * @param accepted whether the run passes whatever the outcome
- * @param reference the stored run that stands for the baseline; empty if nothing was compared
+ * @param reference the stored run that stands for the baseline; empty if nothing was compared. In a
+ *     pair, it is the old build's run
  * @param comparison what changed; empty if nothing was compared
  * @param loadChanges how the run's load differs from the closest stored one, if none is the same
  * @param storage whether the run was stored
@@ -43,7 +44,9 @@ public record BaselineResult(
     /** It is worse than the baseline, or not comparable. */
     REJECTED,
     /** It could not be written; the warnings say why. */
-    WRITE_FAILED
+    WRITE_FAILED,
+    /** There is no folder to store it in: it was compared with the old build of a pair. */
+    PAIRED
   }
 
   /** Copies the lists, and checks that a comparison has its reference. */

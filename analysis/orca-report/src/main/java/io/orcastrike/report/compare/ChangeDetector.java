@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -38,7 +39,14 @@ final class ChangeDetector {
    * @param possible the figures that moved, but not far enough to count
    * @param fellBehind whether the target completed less than was due
    */
-  record Detected(List<Change> changes, List<Change> possible, boolean fellBehind) {}
+  record Detected(List<Change> changes, List<Change> possible, boolean fellBehind) {
+    Detected without(Predicate<Change> omitted) {
+      return new Detected(
+          changes.stream().filter(omitted.negate()).toList(),
+          possible.stream().filter(omitted.negate()).toList(),
+          fellBehind);
+    }
+  }
 
   private ChangeDetector(
       List<SharedScenario> scenarios, LimitedTimes limited, FigureComparer figures) {

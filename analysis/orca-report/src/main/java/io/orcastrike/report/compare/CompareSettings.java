@@ -3,6 +3,8 @@ package io.orcastrike.report.compare;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.internal.CheckReturnValue;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalDouble;
 
 /**
  * The minimum size of a change that matters, regardless of statistical significance.
@@ -11,13 +13,14 @@ import java.time.Duration;
  */
 @Experimental
 public final class CompareSettings {
-  /** 20% and 5 ms. */
-  public static final CompareSettings DEFAULT = new CompareSettings(0.2, Duration.ofMillis(5));
+  /** 20% and 5 ms; for the typical times of a pair, 0% and 0.2 ms. */
+  public static final CompareSettings DEFAULT =
+      new CompareSettings(OptionalDouble.empty(), Optional.empty());
 
-  private final double minChange;
-  private final Duration minDifference;
+  private final OptionalDouble minChange;
+  private final Optional<Duration> minDifference;
 
-  private CompareSettings(double minChange, Duration minDifference) {
+  private CompareSettings(OptionalDouble minChange, Optional<Duration> minDifference) {
     this.minChange = minChange;
     this.minDifference = minDifference;
   }
@@ -33,7 +36,7 @@ public final class CompareSettings {
     if (!(share >= 0 && share <= 1)) {
       throw new IllegalArgumentException("min-change must be 0% to 100%, was " + share * 100 + "%");
     }
-    return new CompareSettings(share, minDifference);
+    return new CompareSettings(OptionalDouble.of(share), minDifference);
   }
 
   /**
@@ -41,7 +44,7 @@ public final class CompareSettings {
    * before.
    */
   public double minChange() {
-    return minChange;
+    return minChange.orElse(0.2);
   }
 
   /**
@@ -54,15 +57,21 @@ public final class CompareSettings {
     if (difference.isNegative()) {
       throw new IllegalArgumentException("min-difference must be >= 0, was " + difference);
     }
-    return new CompareSettings(minChange, difference);
+    return new CompareSettings(minChange, Optional.of(difference));
   }
 
   /** Returns the smallest change of a latency that matters. */
   public Duration minDifference() {
-    return minDifference;
+    return minDifference.orElse(Duration.ofMillis(5));
   }
 
   double minDifferenceMicros() {
-    return minDifference.toNanos() / 1e3;
+    return minDifference().toNanos() / 1e3;
+  }
+
+  /** Returns the settings for the typical times of a pair, which show far smaller changes. */
+  CompareSettings ofTypicalTimes() {
+    return minChange(minChange.orElse(0))
+        .minDifference(minDifference.orElse(Duration.ofNanos(200_000)));
   }
 }

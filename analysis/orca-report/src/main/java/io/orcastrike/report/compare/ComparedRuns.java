@@ -24,14 +24,23 @@ import java.util.stream.Stream;
  *
  * @param before the run that stands for the earlier ones
  * @param after the run that stands for the later ones
+ * @param against the parameters that selected the old build of a pair; empty for runs in a row
  */
 record ComparedRuns(
-    RunReport before, List<RunReport> earlier, RunReport after, List<RunReport> later) {
+    RunReport before,
+    List<RunReport> earlier,
+    RunReport after,
+    List<RunReport> later,
+    Set<String> against) {
   /** A run that dropped more than this share of its iterations was overloaded. */
   private static final double MAX_DROPPED = 0.01;
 
   private Stream<RunReport> all() {
     return Stream.concat(earlier.stream(), later.stream());
+  }
+
+  Optional<PairedRuns> pair() {
+    return against.isEmpty() ? Optional.empty() : Optional.of(new PairedRuns(before, after));
   }
 
   /** Returns the reasons that rule out any comparison. */
@@ -47,6 +56,7 @@ record ComparedRuns(
     if (all().anyMatch(run -> run.info().isSmoke())) {
       found.add("a smoke run is too short and small to be compared");
     }
+    pair().map(PairedRuns::mismatches).ifPresent(found::addAll);
     return found;
   }
 
@@ -62,7 +72,9 @@ record ComparedRuns(
     return Stream.of(
             all().flatMap(ComparedRuns::validityProblems).distinct(),
             // The times of a frozen earlier run are too high, and would hide a regression.
-            earlier.stream().filter(UsualLag::wasFrozen).map(ComparisonWording::frozen),
+            earlier.stream()
+                .filter(run -> pair().isEmpty() && UsualLag.wasFrozen(run))
+                .map(ComparisonWording::frozen),
             // Only a doubt: what a run measured before it was aborted can still show it to be
             // worse.
             all()

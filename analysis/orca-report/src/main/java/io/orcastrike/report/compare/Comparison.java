@@ -98,6 +98,20 @@ public sealed interface Comparison permits ComparisonData {
   /** Returns whether a baseline accepted the run, although it is worse or not comparable. */
   boolean accepted();
 
+  /**
+   * Returns the names of the parameters that selected the old build, sorted. It is empty unless the
+   * runs were a {@linkplain RunComparer#pair pair}.
+   */
+  List<String> against();
+
+  /** Tells whether the runs were a {@linkplain RunComparer#pair pair}. */
+  default boolean isPair() {
+    return !against().isEmpty();
+  }
+
+  /** Returns how each request of a pair changed, in the order of the journeys. */
+  List<TypicalTime> typicalTimes();
+
   /** The outcome of a comparison, with the command's exit code. */
   @Experimental
   enum Outcome {

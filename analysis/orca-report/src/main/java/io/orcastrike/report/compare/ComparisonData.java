@@ -20,7 +20,9 @@ record ComparisonData(
     int runsBefore,
     int runsAfter,
     List<Difference> setUp,
-    boolean accepted)
+    boolean accepted,
+    List<String> against,
+    List<TypicalTime> typicalTimes)
     implements Comparison {
   ComparisonData {
     doubts = List.copyOf(doubts);
@@ -33,5 +35,7 @@ record ComparisonData(
     notes = List.copyOf(notes);
     testChanges = List.copyOf(testChanges);
     setUp = List.copyOf(setUp);
+    against = List.copyOf(against);
+    typicalTimes = List.copyOf(typicalTimes);
   }
 }

@@ -6,7 +6,6 @@ import io.orcastrike.report.compare.Comparison.Change.Kind;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.CheckResult;
-import io.orcastrike.result.RunReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -98,15 +97,9 @@ final class FigureComparer {
   private record Percentile(Selector key, Kind kind, double percent, double minMicros) {}
 
   FigureComparer(
-      List<RunReport> before,
-      List<RunReport> after,
-      History history,
-      UsualLag lag,
-      CompareSettings settings) {
-    this.allBefore = before.stream().map(RunSamples::new).toList();
-    // The large lag of a much busier run would hide a regression.
-    this.allAfter =
-        after.stream().map(run -> new RunSamples(run, !lag.wasMuchBusier(run))).toList();
+      List<RunSamples> before, List<RunSamples> after, History history, CompareSettings settings) {
+    this.allBefore = before;
+    this.allAfter = after;
     this.history = history;
     this.settings = settings;
   }

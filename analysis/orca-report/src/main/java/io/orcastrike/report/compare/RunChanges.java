@@ -5,10 +5,12 @@ import io.orcastrike.api.Selector;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.compare.CostComparer.Load;
+import io.orcastrike.report.compare.TypicalTime.Rating;
 import io.orcastrike.report.internal.redirect.RedirectChanges;
 import io.orcastrike.result.RunReport;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -28,6 +30,11 @@ final class RunChanges {
   private final CostComparer costs;
   private final RedirectChanges redirects;
 
+  /** Empty unless the runs had their load at the same time. */
+  private final Optional<PairedRuns> pair;
+
+  private final List<TypicalTime> typicalTimes;
+
   RunChanges(
       ComparedRuns runs, History history, Set<String> ignoredParameters, CompareSettings settings) {
     RunReport before = runs.before();
@@ -35,17 +42,28 @@ final class RunChanges {
     this.runs = runs;
     this.ignoredParameters = ignoredParameters;
     this.settings = settings;
+    pair = runs.pair();
+    typicalTimes = pair.map(it -> it.typicalTimes(settings)).orElse(List.of());
     less = new Shortfalls(before, after, ignoredParameters);
     more = new Shortfalls(after, before, ignoredParameters);
     scenarios = SharedScenario.all(before, after, less, more, ignoredParameters);
     lag = UsualLag.of(runs.earlier());
     detected =
-        ChangeDetector.detect(
-            scenarios,
-            new LimitedTimes(after),
-            new FigureComparer(runs.earlier(), runs.later(), history, lag, settings));
+        ChangeDetector.detect(scenarios, new LimitedTimes(after), figures(history))
+            .without(pair.map(PairedRuns::ofMissingRequests).orElse(_ -> false));
     costs = new CostComparer(runs.earlier(), runs.later(), history, load(), settings.minChange());
     redirects = new RedirectChanges(before, after);
+  }
+
+  /** The builds of a pair meet the same lag. That of a much busier run would hide a regression. */
+  private FigureComparer figures(History history) {
+    return new FigureComparer(
+        runs.earlier().stream().map(run -> new RunSamples(run, pair.isEmpty())).toList(),
+        runs.later().stream()
+            .map(run -> new RunSamples(run, pair.isEmpty() && !lag.wasMuchBusier(run)))
+            .toList(),
+        history,
+        settings);
   }
 
   private Load load() {
@@ -73,13 +91,14 @@ final class RunChanges {
     TestChanges test =
         new TestChanges(
             runs.before(), runs.after(), ignoredParameters, scenarios, detected.changes());
-    List<String> testChanges = test.among(more.unreached(), less.unreached());
+    List<String> testChanges =
+        pair.isPresent() ? List.of() : test.among(more.unreached(), less.unreached());
     return comparison
         .outcome(outcome == Outcome.BETTER && !moved.isEmpty() ? Outcome.NOISE : outcome)
         .doubts(doubts)
         .slowerOnBusierMachine(isSlowerOnBusierMachine())
         .changes(detected.changes())
-        .possibleChanges(detected.possible())
+        .possibleChanges(detected.possible().stream().filter(it -> !isCertain(it)).toList())
         .heavierStatements(costs.heavierCalls())
         .costs(costs.changes())
         .unjudged(unjudged())
@@ -89,11 +108,15 @@ final class RunChanges {
                 .toList())
         .notes(notes(test, testChanges))
         .testChanges(testChanges)
+        .typicalTimes(typicalTimes)
         .build();
   }
 
   private Outcome outcome(List<String> doubts) {
-    boolean isSlower = isWorse(/* inSpeed= */ true) && !isSlowerOnBusierMachine();
+    boolean isSlower =
+        (isWorse(/* inSpeed= */ true) || isTypically(Rating.SLOWER))
+            && !isSlowerOnBusierMachine()
+            && pair.flatMap(PairedRuns::disturbance).isEmpty();
     if (isSlower || costs.isWorse() || isWorse(/* inSpeed= */ false)) {
       return Outcome.WORSE;
     }
@@ -104,7 +127,18 @@ final class RunChanges {
         Stream.concat(
             detected.changes().stream().map(Change::outcome),
             costs.changes().stream().map(Comparison.CostChange::outcome));
-    return ratings.anyMatch(Outcome.BETTER::equals) ? Outcome.BETTER : Outcome.NOISE;
+    boolean isBetter = ratings.anyMatch(Outcome.BETTER::equals) || isTypically(Rating.FASTER);
+    return isBetter ? Outcome.BETTER : Outcome.NOISE;
+  }
+
+  /** Tells whether a pair's typical times show that a possible change of a time is no chance. */
+  private boolean isCertain(Change possible) {
+    return possible.kind() == Change.Kind.LATENCY
+        && isTypically(possible.outcome() == Outcome.WORSE ? Rating.SLOWER : Rating.FASTER);
+  }
+
+  private boolean isTypically(Rating rating) {
+    return typicalTimes.stream().anyMatch(it -> it.rating() == rating);
   }
 
   /**
@@ -127,7 +161,9 @@ final class RunChanges {
 
   /** Unless most later runs were much busier, their median is no worse than a run that was not. */
   private boolean isSlowerOnBusierMachine() {
-    return isWorse(/* inSpeed= */ true) && 2 * busier().size() > runs.later().size();
+    return pair.isEmpty()
+        && isWorse(/* inSpeed= */ true)
+        && 2 * busier().size() > runs.later().size();
   }
 
   private List<RunReport> busier() {
@@ -140,7 +176,10 @@ final class RunChanges {
       doubts.add(ComparisonWording.busier(RunComparer.median(busier()), lag));
     }
     doubts.addAll(runs.doubtsOfRuns());
-    if (detected.changes().isEmpty()) {
+    if (pair.isPresent()) {
+      pair.get().disturbance().ifPresent(doubts::add);
+      PairedRuns.nothingJudged(typicalTimes).ifPresent(doubts::add);
+    } else if (detected.changes().isEmpty()) {
       doubts.add(ComparisonWording.NO_SHARED_SCENARIO);
     }
     doubts.addAll(runs.doubtsOfSides());
@@ -161,13 +200,17 @@ final class RunChanges {
             .filter(change -> ChangeDetector.isHeadline(change) && Double.isNaN(change.allowed()))
             .map(change -> ComparisonWording.figure(change, keys))
             .distinct();
-    return Stream.concat(costs.unjudged().stream(), figures).toList();
+    return Stream.of(PairedRuns.unjudged(typicalTimes), costs.unjudged().stream(), figures)
+        .flatMap(names -> names)
+        .toList();
   }
 
   private List<String> notes(TestChanges test, List<String> testChanges) {
     List<String> notes = new ArrayList<>();
-    SetupDifferences.ofTest(runs.before(), runs.after(), testChanges).ifPresent(notes::add);
-    test.ofOthers(more.unreached(), less.unreached()).ifPresent(notes::add);
+    if (pair.isEmpty()) {
+      SetupDifferences.ofTest(runs.before(), runs.after(), testChanges).ifPresent(notes::add);
+      test.ofOthers(more.unreached(), less.unreached()).ifPresent(notes::add);
+    }
     double minMillis = settings.minDifferenceMicros() / 1e3;
     if (detected.changes().stream()
         .filter(ChangeDetector::isHeadline)

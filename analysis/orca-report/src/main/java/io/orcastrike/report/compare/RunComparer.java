@@ -45,7 +45,31 @@ public final class RunComparer {
     List<RunReport> inOrder =
         before.stream().sorted(Comparator.comparing(run -> run.info().startedAt())).toList();
     return compare(
-        median(inOrder), inOrder, after, Set.of(), Set.of(), /* mayDrift= */ false, settings);
+        new ComparedRuns(median(inOrder), inOrder, median(after), after, Set.of()),
+        Set.of(),
+        Set.of(),
+        /* mayDrift= */ false,
+        settings);
+  }
+
+  /**
+   * Returns what differs between two builds that had the same load at the same time. Beside the
+   * figures of any comparison, it judges {@linkplain Comparison#typicalTimes typical times}.
+   *
+   * @param against the names of the parameters that selected the old build
+   * @throws IllegalArgumentException if there are no such names
+   */
+  public static Comparison pair(
+      RunReport old, RunReport current, Set<String> against, CompareSettings settings) {
+    if (against.isEmpty()) {
+      throw new IllegalArgumentException("against must not be empty");
+    }
+    return compare(
+        new ComparedRuns(old, List.of(old), current, List.of(current), against),
+        Set.of(),
+        against,
+        /* mayDrift= */ false,
+        settings);
   }
 
   /**
@@ -83,9 +107,7 @@ public final class RunComparer {
       throw new IllegalArgumentException("history must not be empty");
     }
     return compare(
-        history.getLast(),
-        history,
-        List.of(after),
+        new ComparedRuns(history.getLast(), history, after, List.of(after), Set.of()),
         accepted,
         ignoredParameters,
         /* mayDrift= */ true,
@@ -116,24 +138,23 @@ public final class RunComparer {
   }
 
   private static Comparison compare(
-      RunReport before,
-      List<RunReport> earlier,
-      List<RunReport> later,
+      ComparedRuns runs,
       Set<String> accepted,
       Set<String> ignoredParameters,
       boolean mayDrift,
       CompareSettings settings) {
-    ComparedRuns runs = new ComparedRuns(before, earlier, median(later), later);
+
     ComparisonDataBuilder comparison =
         ComparisonDataBuilder.builder()
-            .runsBefore(earlier.size())
-            .runsAfter(later.size())
-            .setUp(SetupDifferences.differences(before, runs.after(), ignoredParameters));
+            .runsBefore(runs.earlier().size())
+            .runsAfter(runs.later().size())
+            .against(runs.against().stream().sorted().toList())
+            .setUp(SetupDifferences.differences(runs.before(), runs.after(), ignoredParameters));
     List<String> mismatches = runs.mismatches();
     if (!mismatches.isEmpty()) {
       return notComparable(comparison, mismatches);
     }
-    History history = new History(earlier, accepted, mayDrift);
+    History history = new History(runs.earlier(), accepted, mayDrift);
     return new RunChanges(runs, history, ignoredParameters, settings).addTo(comparison, accepted);
   }
 
@@ -165,6 +186,7 @@ public final class RunComparer {
         ComparisonDataBuilder.builder()
             .runsBefore(1)
             .runsAfter(1)
+            .against(List.of())
             .setUp(SetupDifferences.differences(before, after, Set.of())),
         reasons);
   }
@@ -181,6 +203,7 @@ public final class RunComparer {
         .warnings(List.of())
         .notes(List.of())
         .testChanges(List.of())
+        .typicalTimes(List.of())
         .build();
   }
 }

@@ -96,6 +96,11 @@ final class RunSamples {
     return total(key, Stats::count);
   }
 
+  /** Tells whether it failed at least once and never succeeded, including warm-up. */
+  boolean hasOnlyFailed(Selector key) {
+    return total(key, Stats::failed) > 0 && total(key, Stats::succeeded) == 0;
+  }
+
   /** Returns the mean length of a scenario's iterations, as a share of its measured load. */
   double relativeLength(String scenario) {
     Selector key = Subjects.iterations(scenario);

@@ -62,6 +62,8 @@ public final class Comparisons {
         1,
         1,
         List.of(new Comparison.Difference("parameter rate", "10", "20")),
-        false);
+        false,
+        List.of(),
+        List.of());
   }
 }

@@ -59,11 +59,7 @@ final class Benchmark {
 
   /** Takes arguments such as {@code out=costs}; the README lists them. */
   public static void main(String[] arguments) throws Exception {
-    Map<String, String> values = new HashMap<>();
-    for (String argument : arguments) {
-      String[] parts = argument.split("=", 2);
-      values.put(parts[0], parts[parts.length - 1]);
-    }
+    Map<String, String> values = named(arguments);
     Parameters given = Parameters.of(values);
     Path out = Path.of(given.text("out"));
     Duration warmUp = given.duration("warmUp", Duration.ofSeconds(20));
@@ -86,6 +82,15 @@ final class Benchmark {
         threads.shutdownNow(); // after a failure, skips the remaining builds
       }
     }
+  }
+
+  static Map<String, String> named(String[] arguments) {
+    Map<String, String> values = new HashMap<>();
+    for (String argument : arguments) {
+      String[] parts = argument.split("=", 2);
+      values.put(parts[0], parts[parts.length - 1]);
+    }
+    return values;
   }
 
   /** Returns each of the twelve regressions once, and twenty harmless builds. */

@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,10 +24,16 @@ record StoreProcess(Process process, String url, Path folder) implements AutoClo
   private static final Pattern STARTED = Pattern.compile("Tomcat started on port (\\d+)");
 
   static StoreProcess start(Change change, Carrier carrier) throws Exception {
+    return start(carrier, "--change=" + change);
+  }
+
+  /** Starts the store with options such as {@code --delay=22ms}. */
+  static StoreProcess start(Carrier carrier, String... options) throws Exception {
     Path classes = Path.of(Store.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     Path folder = Files.createTempDirectory("orca-store");
-    Process process =
-        new ProcessBuilder(
+    List<String> command =
+        new ArrayList<>(
+            List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx512m",
                 "-XX:+UseG1GC",
@@ -36,10 +44,9 @@ record StoreProcess(Process process, String url, Path folder) implements AutoClo
                     + Files.readString(classes.resolveSibling("libraries.txt")),
                 Store.class.getName(),
                 "--server.port=0",
-                "--carrier=" + carrier.url(),
-                "--change=" + change)
-            .redirectErrorStream(true)
-            .start();
+                "--carrier=" + carrier.url()));
+    command.addAll(List.of(options));
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
     BufferedReader output = process.inputReader();
     StringBuilder log = new StringBuilder();

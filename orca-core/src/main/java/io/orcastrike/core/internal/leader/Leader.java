@@ -78,6 +78,7 @@ public final class Leader {
   /** The messages that wait until the journal is synced. */
   private final List<Effect.Send> unsent = new ArrayList<>();
 
+  private volatile Optional<PairSide> pair = Optional.empty();
   private volatile Runnable waker = () -> {};
   private volatile Optional<Progress> latest = Optional.empty();
   private volatile RunState state = RunState.WAITING_FOR_DRONES;
@@ -87,6 +88,7 @@ public final class Leader {
   private Optional<RunningLoad> load = Optional.empty();
 
   private Optional<Disruptor> disruptor = Optional.empty();
+
   private long progressAt;
   private boolean hasBegunJournal;
   private boolean isTornDown;
@@ -121,10 +123,16 @@ public final class Leader {
     this.clockGap = clock.wallNanos() - clock.nanos();
   }
 
+  /** Makes the run one of a pair. Called before {@link #lead}. */
+  void pairAs(PairSide side) {
+    pair = Optional.of(side);
+  }
+
   /** Ends the run early. Thread-safe. */
   public void end(StopReason ending) {
     control.end(ending);
     waker.run();
+    pair.ifPresent(side -> side.forward(ending));
   }
 
   /** Returns the time limits that apply if the run is terminated. */
@@ -166,6 +174,7 @@ public final class Leader {
       reports.fail(e);
     } finally {
       state = RunState.FINISHING;
+      endPairedLoad();
       if (!isTornDown) {
         test.discard();
       }
@@ -201,8 +210,12 @@ public final class Leader {
       waker = inbox::wake;
       try {
         generateLoad(machine, inbox);
+        endPairedLoad();
         DroneKeeper keeper = keep(machine, inbox);
         try (keeper) {
+          if (pair.isPresent()) {
+            pair.get().awaitOtherLoad(termination.begin(Stage.DRONES));
+          }
           finish();
           tearDown();
         }
@@ -274,8 +287,10 @@ public final class Leader {
   /** Drives the state machine until the load has ended, or will never start. */
   private void generateLoad(LeaderStateMachine machine, LeaderInbox inbox)
       throws InterruptedException {
+    pair.ifPresent(_ -> machine.holdStart());
     while (!machine.hasEnded()) {
       turn(machine, inbox);
+      pair.ifPresent(side -> keepInStep(side, machine));
       if (machine.state() == LeaderStateMachine.State.SETTING_UP) {
         Optional<Message.Invitation> invitation = setUp(machine, inbox);
         if (invitation.isEmpty()) {
@@ -293,6 +308,24 @@ public final class Leader {
       }
       reports.notStarted(machine, outbox.failure(), drones.isLocal());
     }
+  }
+
+  private void keepInStep(PairSide side, LeaderStateMachine machine) {
+    reports.earlyEnd().ifPresent(side::ending);
+    if (machine.awaitsStart(now()) && !control.hasEnding()) {
+      side.start(
+              now().wall() + test.plan().startLead().toNanos(),
+              test.unreadParameters(test.askedParameters(machine.askedParameters())))
+          .ifPresent(wall -> perform(machine, machine.startAt(wall, now())));
+    }
+  }
+
+  private void endPairedLoad() {
+    pair.ifPresent(
+        side -> {
+          reports.earlyEnd().ifPresent(side::ending);
+          side.loadEnded();
+        });
   }
 
   private LeaderSettings leaderSettings(Message.Invitation invitation) {
@@ -418,6 +451,9 @@ public final class Leader {
   private void begin(LeaderStateMachine machine, Effect.Go go) {
     RunningLoad running = new RunningLoad(go, test, machine, log);
     load = Optional.of(running);
+    if (pair.filter(PairSide::isOld).isPresent()) {
+      running.results().ignoreThresholdsDuringLoad();
+    }
     disruptor =
         Optional.of(
             new Disruptor(

@@ -41,7 +41,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -133,6 +132,11 @@ final class ReportAssembler {
     }
   }
 
+  /** Returns why the run ends early or cannot proceed, if so. */
+  Optional<StopReason> earlyEnd() {
+    return Optional.ofNullable(ending != null ? ending : failure);
+  }
+
   boolean isEnding() {
     return ending != null;
   }
@@ -204,7 +208,7 @@ final class ReportAssembler {
 
   private RunReport withoutLoad() {
     // A stop request comes first: it interrupts the preparation, which then fails as well.
-    StopReason cause = Objects.requireNonNull(ending != null ? ending : failure);
+    StopReason cause = earlyEnd().orElseThrow();
     return RunReportData.builder(info(Optional.empty()), cause.verdict())
         .faults(Stream.concat(Stream.of(cause.fault()), warnings.stream()).toList())
         .build();

@@ -194,7 +194,7 @@ public final class RunResults {
     target.add(totals);
   }
 
-  /** Keeps thresholds from ending the run, and out of its progress, as a smoke run needs. */
+  /** Keeps thresholds from ending the run, and out of its progress. */
   void ignoreThresholdsDuringLoad() {
     watchesThresholds = false;
   }

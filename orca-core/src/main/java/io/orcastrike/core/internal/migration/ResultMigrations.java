@@ -20,13 +20,15 @@ public final class ResultMigrations {
               ResultMigrations::unchanged,
               ResultMigrations::unchanged,
               ResultMigrations::unchanged,
-              ResultMigrations::to14));
+              ResultMigrations::to14,
+              ResultMigrations::unchanged));
 
   public static final Migrations HISTORY =
       new Migrations(
           9,
           List.of(
               SecretsOfFormat9::maskRecord,
+              ResultMigrations::unchanged,
               ResultMigrations::unchanged,
               ResultMigrations::unchanged,
               ResultMigrations::unchanged,

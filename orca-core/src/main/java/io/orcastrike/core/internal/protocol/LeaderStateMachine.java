@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -391,6 +392,23 @@ public final class LeaderStateMachine {
   public List<Effect> prepare(LeaderSettings setUp, ClockReading read) {
     state = State.ANNOUNCING;
     formation.announce(setUp, steady(read));
+    return effects.taken();
+  }
+
+  /** Keeps the load from starting until {@link #startAt} is called. */
+  public void holdStart() {
+    formation.startNotBefore(OptionalLong.empty());
+  }
+
+  /** Tells whether the drones are ready, and wait only for {@link #startAt}. */
+  public boolean awaitsStart(ClockReading read) {
+    return state == State.ANNOUNCING && formation.awaitsStart(steady(read));
+  }
+
+  /** Starts a held load at a wall time or, if the drones miss that time, as soon as they can. */
+  public List<Effect> startAt(long wall, ClockReading read) {
+    formation.startNotBefore(OptionalLong.of(wall));
+    advance(steady(read));
     return effects.taken();
   }
 

@@ -4,6 +4,7 @@ import io.orcastrike.core.internal.protocol.Message.Membership;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,9 @@ final class TeamFormation {
   private Team team = Team.NONE;
   private long t0;
   private long startLead;
+
+  /** The wall time before which the load must not start; empty while that is not known. */
+  private OptionalLong notBefore = OptionalLong.of(Long.MIN_VALUE);
 
   /** When the roll call or the start is next repeated. */
   private long repeatAt;
@@ -194,14 +198,26 @@ final class TeamFormation {
   /** Chooses a team and sends it the start, if enough drones are ready. Tells whether it did. */
   boolean chooseTeam(ClockReading now) {
     List<RegisteredDrone> ready = registry.ready(now);
-    if (ready.size() < settings.invitation().min() || quorumWait.awaitsExtras(ready.size(), now)) {
+    if (notBefore.isEmpty()
+        || ready.size() < settings.invitation().min()
+        || quorumWait.awaitsExtras(ready.size(), now)) {
       return false;
     }
     team = new Team(ready.subList(0, Math.min(ready.size(), settings.invitation().max())));
-    t0 = now.wall() + startLead + team.size() / STARTS_PER_REPEAT * timing.repeat().toNanos();
+    long lead = startLead + team.size() / STARTS_PER_REPEAT * timing.repeat().toNanos();
+    t0 = Math.max(notBefore.getAsLong(), now.wall() + lead);
     effects.log(new Message.TeamFormed(team.members(), t0), now);
     sendStart(team.size(), now);
     return true;
+  }
+
+  void startNotBefore(OptionalLong wall) {
+    notBefore = wall;
+  }
+
+  /** Tells whether enough drones are ready, and only the time of the start is missing. */
+  boolean awaitsStart(ClockReading now) {
+    return notBefore.isEmpty() && registry.ready(now).size() >= settings.invitation().min();
   }
 
   /** Takes the team from a journal. */
@@ -268,7 +284,7 @@ final class TeamFormation {
 
   /** Says why there is no team, if the time for finding one is over. */
   Optional<String> checkQuorumTimeout(ClockReading now) {
-    if (!quorumWait.hasTimedOut(now)) {
+    if (!quorumWait.hasTimedOut(now) || awaitsStart(now)) {
       return Optional.empty();
     }
     prepareTimedOut = stillPreparing().isPresent();

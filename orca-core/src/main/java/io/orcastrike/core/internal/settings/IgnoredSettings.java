@@ -35,7 +35,7 @@ public final class IgnoredSettings {
   /** The variables that configure a run. Those of drones and servers are often set machine-wide. */
   private static final Pattern OF_A_RUN =
       Pattern.compile(
-          "ORCA_(ARGS|BASELINE.*|CONFIG|DATABASE|DRONES|HTTP_LOG|JSON|JVM.*|LIVE.*|MAX_(DRONES|DURATION|LAG)"
+          "ORCA_(AGAINST.*|ARGS|BASELINE.*|CONFIG|DATABASE|DRONES|HTTP_LOG|JSON|JVM.*|LIVE.*|MAX_(DRONES|DURATION|LAG)"
               + "|METRICS.*|MIN_.+|NOTE|ON_LOSS|OTLP|OUT|PROMETHEUS|QUORUM|SEED|SINK.*"
               + "|SKIP|SMOKE.*|TAG_.+|TEST|THRESHOLD|TRACE_URL|"
               + String.join("|", OF_THE_TABLE)

@@ -47,15 +47,20 @@ public final class TestEnvironment implements Function<String, Optional<String>>
    * @throws ParameterException if two variables set one parameter to different values
    */
   public Map<String, String> parameters() {
+    return parameters(PARAMETER);
+  }
+
+  /** Like {@link #parameters()}, for the variables with another prefix. */
+  public Map<String, String> parameters(String prefix) {
     Map<String, String> parameters = new TreeMap<>();
-    named(PARAMETER)
+    named(prefix)
         .forEach(
             (name, value) -> {
               for (String other : ParameterNames.find(name, parameters.keySet())) {
                 if (!value.equals(parameters.remove(other))) {
                   throw new ParameterException(
                       "%s and %s set the same parameter to different values; unset one of them"
-                          .formatted(PARAMETER + other, PARAMETER + name));
+                          .formatted(prefix + other, prefix + name));
                 }
               }
               parameters.put(name, value);

@@ -15,8 +15,10 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Words the next step for the tool that started a run: as a complete command, or as Java. */
@@ -217,14 +219,39 @@ public record NextSteps(RunInfo info) {
 
   /** Returns the step that makes a baseline accept the run. */
   public List<Line> accept(String advice) {
+    return accept(advice, "", "Baseline.in(…)");
+  }
+
+  /**
+   * Returns the step that accepts the new build of a pair. The run's own command lacks the old
+   * build, since other steps add a probe to it, which a pair refuses.
+   *
+   * @param against the parameters that select the old build, masked
+   */
+  public List<Line> acceptPair(String advice, Map<String, String> against) {
+    String options =
+        against.entrySet().stream()
+            .map(
+                it ->
+                    hasProperties()
+                        ? option("against." + it.getKey(), it.getValue())
+                        : option("against", it.getKey() + "=" + it.getValue()))
+            .collect(Collectors.joining());
+    return accept(advice, options, "OldBuild.at(…)");
+  }
+
+  private List<Line> accept(String advice, String options, String reference) {
     String property = "-Dorca.baselineAccept=true";
+    String flag = hasProperties() ? " " + Commands.quote(property) : " --baseline-accept";
     return step(
         advice,
         switch (launch().tool()) {
-          case COMMAND_LINE -> runCommand(" --baseline-accept");
-          case MAVEN, GRADLE -> runCommand(" " + Commands.quote(property));
+          case COMMAND_LINE, MAVEN, GRADLE ->
+              Launch.isMasked(launch().run() + options)
+                  ? Optional.of(ownCommand(flag))
+                  : runCommand(options + flag);
           case JUNIT, JUNIT_ANNOTATION -> Optional.of(Line.quote(property));
-          case LIBRARY -> Optional.of(Line.quote("Baseline.in(…).accepting()"));
+          case LIBRARY -> Optional.of(Line.quote(reference + ".accepting()"));
         });
   }
 

@@ -81,6 +81,11 @@ public record Trust(RunReport report) {
 
   /** Like {@link #details}, for a comparison. What is true of both runs is said once. */
   public String detailsBeside(Trust earlier) {
+    return detailsBeside(earlier, "Earlier run", "Later run");
+  }
+
+  /** Like {@link #detailsBeside(Trust)}, with other labels for the two runs. */
+  public String detailsBeside(Trust earlier, String ofEarlier, String ofThis) {
     List<String> before = earlier.clauses("");
     List<String> after = clauses(bestCase());
     if (before.equals(after)) {
@@ -88,8 +93,8 @@ public record Trust(RunReport report) {
     }
     return sentences(
         List.of(
-            labelled("Earlier run", before.stream().filter(each -> !after.contains(each))),
-            labelled("Later run", after.stream().filter(each -> !before.contains(each))),
+            labelled(ofEarlier, before.stream().filter(each -> !after.contains(each))),
+            labelled(ofThis, after.stream().filter(each -> !before.contains(each))),
             labelled("Both runs", after.stream().filter(before::contains))));
   }
 

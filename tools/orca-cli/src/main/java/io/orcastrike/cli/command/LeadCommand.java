@@ -102,6 +102,7 @@ public final class LeadCommand implements Callable<Integer> {
       throw LoadOptions.invalidOption("--fetch-within requires --out", "--out results");
     }
     load.addFrom(configuration);
+    baseline.addFrom(configuration);
     SwarmConnector found = new SwarmConnector(console, swarms, output.sinks.plugins);
     try (Transport transport = found.connectToLead(team)) {
       Swarm swarm = found.swarm(transport);

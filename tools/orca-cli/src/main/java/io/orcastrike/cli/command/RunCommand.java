@@ -35,6 +35,7 @@ import picocli.CommandLine.Parameters;
       "  orca run com.acme:shop-test:1.2           a test from a Maven repository",
       "  orca run shop.jar --scale 0.1 --json      a tenth of the load, the result as JSON",
       "  orca run shop.jar --baseline kept         fail if worse than the baseline",
+      "  orca run shop.jar --against url=OLD_URL   fail if worse than the old build",
       "",
       "orca run [OPTIONS] TEST",
     },
@@ -45,7 +46,8 @@ import picocli.CommandLine.Parameters;
       "",
       "Exit codes: 0 passed, 99 a threshold failed, 98 invalid or inconclusive, 5 not",
       "completed, 4 the test could not be prepared, 2 usage error, 130 and 143 stopped early.",
-      "A passed run exits with 99 if it is worse than its baseline, or 98 if it cannot be compared."
+      "A passed run exits with 99 if it is worse than its baseline or the old build, or 98 if it",
+      "cannot be compared."
     })
 public final class RunCommand implements Callable<Integer> {
   static final String TEST =
@@ -90,8 +92,10 @@ public final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CliException, InterruptedException {
     load.addFrom(configuration);
+    baseline.addFrom(configuration);
     Orca.Builder builder = Orca.test(new TestArgument(console, maven).loader(test), test);
     load.applyTo(builder, test);
+    LoadOptions.checkNames("--against", baseline.against, test);
     drones.applyTo(builder, test);
     probes.applyTo(builder, console);
     builder.launch(launch.of("run", test, drones.flags(), maven, load, probes, baseline, output));

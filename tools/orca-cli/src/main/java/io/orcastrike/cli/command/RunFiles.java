@@ -5,6 +5,7 @@ import io.orcastrike.core.internal.folder.PrivateFolder;
 import io.orcastrike.core.internal.protocol.IntervalReader;
 import io.orcastrike.core.internal.protocol.JournalFile;
 import io.orcastrike.report.Baseline;
+import io.orcastrike.report.OldBuild;
 import io.orcastrike.report.ResultFiles;
 import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.file.SummaryMarkdown;
@@ -23,17 +24,22 @@ final class RunFiles {
    * @param given the folder, where one was asked for
    */
   RunFiles(Console console, Optional<Path> given) {
-    this(console, given, Optional.empty());
+    this(console, given, Optional.empty(), Optional.empty());
   }
 
-  RunFiles(Console console, Optional<Path> given, Optional<Baseline> baseline) {
+  RunFiles(
+      Console console,
+      Optional<Path> given,
+      Optional<Baseline> baseline,
+      Optional<OldBuild> oldBuild) {
     this.console = console;
     this.given = given;
     ResultFiles plain =
         given
             .map(folder -> ResultFiles.in(console.directory().resolve(folder)))
             .orElseGet(() -> ResultFiles.under(console.directory().resolve("orca-out")));
-    this.files = baseline.map(plain::against).orElse(plain);
+    ResultFiles compared = baseline.map(plain::against).orElse(plain);
+    this.files = oldBuild.map(compared::against).orElse(compared);
   }
 
   /** Returns the folder of a run, where its journal is kept too. */

@@ -15,9 +15,11 @@ import io.orcastrike.cli.terminal.LiveTerminal;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.config.JvmWarmUp;
+import io.orcastrike.core.internal.load.PairRefusedException;
 import io.orcastrike.core.internal.settings.TestEnvironment;
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.LivePage;
+import io.orcastrike.report.OldBuild;
 import io.orcastrike.report.ProgressLog;
 import io.orcastrike.report.ResultFolder;
 import io.orcastrike.report.TextSummary;
@@ -41,6 +43,7 @@ final class Runner {
   private final Console console;
   private final OutputOptions output;
   private final Optional<Baseline> baseline;
+  private final Optional<OldBuild> oldBuild;
   private final boolean isVerbose;
 
   /**
@@ -54,10 +57,19 @@ final class Runner {
     this.output = output;
     this.isVerbose = isVerbose;
     CompareSettings settings = options.compare.settings();
-    if ((options.readOnly || options.accept) && options.folder == null) {
-      String flag = options.accept ? "--baseline-accept" : "--baseline-read-only";
-      throw LoadOptions.invalidOption(flag + " requires --baseline", "orca run --help");
+    if (options.readOnly && options.folder == null) {
+      throw LoadOptions.invalidOption(
+          "--baseline-read-only requires --baseline", "orca run --help");
     }
+    if (options.accept && options.folder == null && options.against.isEmpty()) {
+      throw LoadOptions.invalidOption(
+          "--baseline-accept requires --baseline or --against", "orca run --help");
+    }
+    this.oldBuild =
+        Optional.of(options.against)
+            .filter(given -> !given.isEmpty())
+            .map(given -> OldBuild.at(given, settings))
+            .map(it -> options.accept ? it.accepting() : it);
     this.baseline =
         Optional.ofNullable(options.folder)
             .map(
@@ -144,8 +156,12 @@ final class Runner {
     }
   }
 
-  RunFiles newFiles() {
-    return new RunFiles(console, Optional.ofNullable(output.out), baseline);
+  RunFiles newFiles() throws CliException {
+    try {
+      return new RunFiles(console, Optional.ofNullable(output.out), baseline, oldBuild);
+    } catch (PairRefusedException e) {
+      throw TestErrorExplainer.of("", e);
+    }
   }
 
   private RunReport await(Run run) throws InterruptedException {

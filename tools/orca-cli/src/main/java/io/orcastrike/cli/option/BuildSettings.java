@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -39,6 +40,7 @@ import picocli.CommandLine.Model.OptionSpec;
 public final class BuildSettings {
   private static final String HANDLED = "ORCA_LAUNCH_HANDLED";
   private static final String TAG = "orca.tag.";
+  private static final String AGAINST = "orca.against.";
 
   /** What an answer appends itself, and what must be given only once. */
   private static final Set<String> NOT_REPEATED =
@@ -78,7 +80,7 @@ public final class BuildSettings {
     List<String> arguments = new ArrayList<>();
     settings.forEach(
         (name, value) -> {
-          String text = name.startsWith(TAG) ? name.substring(TAG.length()) + "=" + value : value;
+          String text = entry(name).map(key -> key + "=" + value).orElse(value);
           option(name).ifPresent(option -> arguments.add(option.longestName() + "=" + text));
         });
     if (command.optionsMap().containsKey("--launch-run")) {
@@ -110,6 +112,9 @@ public final class BuildSettings {
     if (name.startsWith(TAG)) {
       return isUnset("ORCA_TAG_" + name.substring(TAG.length()));
     }
+    if (name.startsWith(AGAINST)) {
+      return ParameterNames.find(name, environment.keySet()).isEmpty();
+    }
     List<String> flags = arguments.stream().map(word -> word.split("=", 2)[0]).toList();
     return option(name)
         .filter(it -> isUnset(Configuration.variable(Configuration.key(it))))
@@ -130,9 +135,17 @@ public final class BuildSettings {
         || environment.getOrDefault(HANDLED, "").lines().anyMatch(name::equals);
   }
 
+  /** Returns the key, if a setting is an entry of a map option, as {@code orca.tag.commit} is. */
+  private static Optional<String> entry(String name) {
+    return Stream.of(TAG, AGAINST)
+        .filter(name::startsWith)
+        .map(prefix -> name.substring(prefix.length()))
+        .findAny();
+  }
+
   private Optional<OptionSpec> option(String name) {
-    if (name.startsWith(TAG)) {
-      return Optional.ofNullable(command.findOption("--tag"));
+    if (entry(name).isPresent()) {
+      return Optional.ofNullable(command.findOption(name.startsWith(TAG) ? "--tag" : "--against"));
     }
     return command.options().stream()
         .filter(it -> !it.hidden() && !it.usageHelp() && !it.versionHelp())
@@ -152,6 +165,7 @@ public final class BuildSettings {
   private String repeated(Predicate<String> selected) {
     return given.keySet().stream()
         .filter(name -> isKnown(name) && ParameterNames.find(name, NOT_REPEATED).isEmpty())
+        .filter(name -> !name.toLowerCase(Locale.ROOT).startsWith("orca.against"))
         .filter(selected)
         .map(name -> " " + Commands.quote("-D" + name + "=" + shown(name)))
         .collect(joining());

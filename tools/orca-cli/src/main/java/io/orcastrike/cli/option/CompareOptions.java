@@ -3,6 +3,7 @@ package io.orcastrike.cli.option;
 import io.orcastrike.cli.process.CliException;
 import io.orcastrike.report.compare.CompareSettings;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Options for the smallest change that counts. */
@@ -11,18 +12,26 @@ public final class CompareOptions {
       names = "--min-change",
       paramLabel = "SHARE",
       converter = PercentConverter.class,
-      description = "Smallest allowance for times, CPU time and throughput; 20%% by default.")
-  double minChange = CompareSettings.DEFAULT.minChange();
+      description =
+          "Smallest allowance for times, CPU time and throughput; 20%% by default, and 0 for the"
+              + " typical times of a pair.")
+  @Nullable Double minChange;
 
   @Option(
       names = "--min-difference",
       paramLabel = "TIME",
-      description = "Minimum latency change to report; 5ms by default.")
-  Duration minDifference = CompareSettings.DEFAULT.minDifference();
+      description =
+          "Minimum latency change to report; 5ms by default, and 0.2ms for the typical times of a"
+              + " pair.")
+  @Nullable Duration minDifference;
 
   public CompareSettings settings() throws CliException {
     try {
-      return CompareSettings.DEFAULT.minChange(minChange).minDifference(minDifference);
+      CompareSettings settings =
+          minChange == null
+              ? CompareSettings.DEFAULT
+              : CompareSettings.DEFAULT.minChange(minChange);
+      return minDifference == null ? settings : settings.minDifference(minDifference);
     } catch (IllegalArgumentException e) {
       throw LoadOptions.invalidOption("--" + e.getMessage(), "orca compare --help");
     }

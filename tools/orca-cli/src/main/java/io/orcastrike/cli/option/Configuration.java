@@ -40,7 +40,7 @@ import picocli.CommandLine.Model.OptionSpec;
  */
 public final class Configuration {
   /** Maps, which are added to rather than replaced: ORCA_PARAM_rate=200, or a map in the file. */
-  private static final Set<String> MAPS = Set.of("param", "tag");
+  private static final Set<String> MAPS = Set.of("param", "against", "tag");
 
   /** Not looked up in the environment or the file. */
   private static final Set<String> OF_FLAGS_ONLY = Set.of("config", "iteration", "show-config");
@@ -171,8 +171,8 @@ public final class Configuration {
           (name, value) ->
               entries.put(String.valueOf(name), new Value(String.valueOf(value), fileName, false)));
     }
-    if (key.equals("param")) {
-      ParameterNames.override(entries, ofVariables(key, parameterVariables()));
+    if (!key.equals("tag")) {
+      ParameterNames.override(entries, ofVariables(key, parameterVariables(key)));
       ParameterNames.remove(entries, flags);
     } else {
       Map<String, String> variables = new TestEnvironment(environment).named(variable(key) + "_");
@@ -184,15 +184,15 @@ public final class Configuration {
     return entries;
   }
 
-  private Map<String, String> parameterVariables() throws CliException {
+  private Map<String, String> parameterVariables(String key) throws CliException {
     try {
-      return new TestEnvironment(environment).parameters();
+      return new TestEnvironment(environment).parameters(variable(key) + "_");
     } catch (ParameterException e) {
       throw CliException.of(
           String.valueOf(e.getMessage()),
           "the environment",
           "a CI server has set one of them, in upper case",
-          "env | grep ^ORCA_PARAM_");
+          "env | grep ^" + variable(key) + "_");
     }
   }
 
@@ -212,7 +212,12 @@ public final class Configuration {
     unread.values().removeIf(String::isEmpty);
     String logins = "(JVM|METRICS)(_\\d+)?_(USER|PASSWORD|TOKEN)(_FILE)?";
     unread.keySet().removeIf(name -> name.matches("ORCA_(TAG_.*|" + logins + ")"));
-    command.options().forEach(option -> unread.remove(variable(key(option))));
+    command.options().stream()
+        .filter(option -> !option.typeInfo().isMap())
+        .forEach(option -> unread.remove(variable(key(option))));
+    if (command.findOption("--against") != null) {
+      unread.keySet().removeIf(name -> name.startsWith("ORCA_AGAINST_"));
+    }
     return IgnoredSettings.warnings(command.qualifiedName(), unread.keySet());
   }
 

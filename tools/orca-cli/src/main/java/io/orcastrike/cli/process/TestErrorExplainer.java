@@ -5,6 +5,7 @@ import io.orcastrike.api.ParameterException;
 import io.orcastrike.api.internal.ErrorMessage;
 import io.orcastrike.core.internal.folder.FolderInUseException;
 import io.orcastrike.core.internal.folder.ForeignFileException;
+import io.orcastrike.core.internal.load.PairRefusedException;
 import io.orcastrike.core.internal.load.PlanPart;
 import io.orcastrike.core.internal.testcode.TestCodeRunner;
 import io.orcastrike.result.Verdict;
@@ -41,6 +42,8 @@ public final class TestErrorExplainer {
       case TestNotFoundException e -> of(e);
       case InvalidPlanException e ->
           problem(e, test, "errors in plan()", "fix them, then " + check);
+      case PairRefusedException e ->
+          problem(e, "--against", "a run that cannot be a pair", "leave out one of the two");
       case PlanPart.UnknownNameException e ->
           problem(e, "--only", "a typo, or a scenario whose weight is 0", check);
       case ParameterException e when e.missing().isPresent() ->

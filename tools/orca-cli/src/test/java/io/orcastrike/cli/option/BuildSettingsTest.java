@@ -46,6 +46,16 @@ class BuildSettingsTest {
   }
 
   @Test
+  void selectsTheOldBuildOfAPair() {
+    console.with("ORCA_AGAINST_URL", "http://other").with("ORCA_AGAINST_DB", "old");
+
+    assertThat(options("orca.against.url=http://localhost:8080/?a=b"))
+        .contains("against url|http://localhost:8080/?a=b|flag", "against DB|old|ORCA_AGAINST_DB")
+        .noneMatch(row -> row.contains("http://other"));
+    assertThat(console.err()).isEmpty();
+  }
+
+  @Test
   void overridesVariablesUnlessEmpty() {
     console.with("ORCA_BASELINE_ACCEPT", "true").with("ORCA_BASELINE_READ_ONLY", "true");
     console.with("ORCA_SCALE", "0.5");

@@ -85,7 +85,7 @@ public final class CapacityAnswer {
         Trust.level(isReliable(), isUsable()),
         trust(),
         new SearchSteps(search, runs).next(),
-        "");
+        /* baseline= */ Optional.empty());
   }
 
   private boolean isComplete() {

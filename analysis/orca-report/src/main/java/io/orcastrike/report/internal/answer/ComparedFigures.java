@@ -6,6 +6,8 @@ import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Difference;
 import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.report.compare.TypicalTime;
+import io.orcastrike.report.compare.TypicalTime.Rating;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.Cell;
 import io.orcastrike.report.internal.table.Column;
@@ -17,7 +19,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Chooses the figures of a comparison that matter, and makes its tables. */
@@ -34,9 +38,13 @@ public final class ComparedFigures {
 
   /** Returns the figures that clearly changed, the worse ones first. */
   public List<ComparedFigure> changed() {
+    return changed(_ -> true);
+  }
+
+  private List<ComparedFigure> changed(Predicate<Change> wanted) {
     Set<Change> narrowest = new HashSet<>(comparison.narrowestChanges());
     Stream<ComparedFigure> changes =
-        named(comparison.largestChanges().stream().filter(narrowest::contains));
+        named(comparison.largestChanges().stream().filter(narrowest::contains).filter(wanted));
     Stream<ComparedFigure> costs =
         Stream.concat(
             costs().filter(each -> each.outcome() != Outcome.NOISE),
@@ -55,6 +63,34 @@ public final class ComparedFigures {
         .toList();
   }
 
+  /** Returns the typical times, of which only a pair has any. */
+  public TypicalFigures typical() {
+    return new TypicalFigures(comparison);
+  }
+
+  /** Returns the tables that an answer begins with. A pair's typical times stand for its p95s. */
+  List<Figures<?>> brief(boolean withAllowance) {
+    List<Figures<?>> tables = new ArrayList<>();
+    if (!comparison.typicalTimes().isEmpty()) {
+      tables.add(typical().table(MAX_ROWS));
+    }
+    List<ComparedFigure> rows = comparison.isPair() ? changedBeyondTypical() : deciding();
+    if (!comparison.isPair() || !rows.isEmpty()) {
+      tables.add(figures(rows, MAX_ROWS, withAllowance));
+    }
+    return tables;
+  }
+
+  /** Leaves out the times of requests whose typical time has changed too. */
+  private List<ComparedFigure> changedBeyondTypical() {
+    Set<Selector> shown =
+        comparison.typicalTimes().stream()
+            .filter(it -> it.rating() == Rating.SLOWER || it.rating() == Rating.FASTER)
+            .map(TypicalTime::key)
+            .collect(Collectors.toSet());
+    return changed(it -> it.kind() != Change.Kind.LATENCY || !shown.contains(it.key()));
+  }
+
   /** Returns those that changed or else each p95, the one that moved most first, and the costs. */
   List<ComparedFigure> deciding() {
     List<ComparedFigure> changed = changed();
@@ -66,10 +102,6 @@ public final class ComparedFigures {
                     .thenComparingDouble(each -> -Math.abs(each.after() - each.before()))
                     .thenComparingDouble(each -> -each.after()));
     return changed.isEmpty() ? Stream.concat(named(p95), costs()).toList() : changed;
-  }
-
-  Figures<?> brief(boolean withAllowance) {
-    return figures(deciding(), MAX_ROWS, withAllowance);
   }
 
   /** Returns the costs and figures that were compared, whether or not they changed. */
@@ -99,11 +131,11 @@ public final class ComparedFigures {
     return comparison.costs().stream().map(ComparedFigure::of);
   }
 
-  private static Figures<?> figures(List<ComparedFigure> rows, int max, boolean withAllowance) {
+  private Figures<?> figures(List<ComparedFigure> rows, int max, boolean withAllowance) {
     Table<ComparedFigure> table =
         Table.of(rows.stream().limit(max).toList()).name("figure", ComparedFigure::name);
-    add(table, "before", ComparedFigure::before);
-    add(table, "after", ComparedFigure::after);
+    add(table, comparison.isPair() ? "old" : "before", ComparedFigure::before);
+    add(table, comparison.isPair() ? "new" : "after", ComparedFigure::after);
     StringJoiner note = new StringJoiner("; ");
     if (withAllowance) {
       add(table, "allowed", ComparedFigure::allowed);

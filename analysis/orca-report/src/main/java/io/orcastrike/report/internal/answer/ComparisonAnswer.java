@@ -45,8 +45,7 @@ public final class ComparisonAnswer {
 
   public StyledAnswer answer() {
     StyledAnswer run = RunAnswer.of(after, deliveries);
-    ComparisonHeadline headline =
-        new ComparisonHeadline(before, after, comparison, deciding(), endsElsewhere());
+    ComparisonHeadline headline = headline();
     ComparisonTrust trust = new ComparisonTrust(before, after, comparison);
     return new StyledAnswer(
         style(),
@@ -62,15 +61,23 @@ public final class ComparisonAnswer {
         trust.level(),
         trust.text(),
         next().orElse(run.next()),
-        /* baseline= */ "");
+        /* baseline= */ Optional.empty());
+  }
+
+  ComparisonHeadline headline() {
+    return new ComparisonHeadline(before, after, comparison, deciding(), endsElsewhere());
+  }
+
+  public boolean isPair() {
+    return comparison.isPair();
   }
 
   private List<Figures<?>> tables(StyledAnswer run) {
-    if (!showsChanges()) {
+    if (!showsChanges() && !isPair()) {
       return run.figures();
     }
-    List<Figures<?>> tables = new ArrayList<>(run.figures());
-    tables.addFirst(figures.brief(isDecidedByAllowance()));
+    List<Figures<?>> tables = new ArrayList<>(figures.brief(isDecidedByAllowance()));
+    tables.addAll(run.figures());
     return tables;
   }
 
@@ -155,8 +162,14 @@ public final class ComparisonAnswer {
 
   private List<String> tested(StyledAnswer run) {
     List<String> lines = new ArrayList<>(run.tested());
+    if (isPair()) {
+      List<String> targets = Texts.few(before.info().targets());
+      String where = targets.isEmpty() ? "" : " on " + String.join(", ", targets);
+      lines.add("and the old build%s, at the same time".formatted(where));
+    }
     if (!before.info().load().equals(after.info().load())) {
-      Texts.few(before.info().load()).forEach(load -> lines.add("before: " + load));
+      Texts.few(before.info().load())
+          .forEach(load -> lines.add((isPair() ? "old build: " : "before: ") + load));
     }
     return lines;
   }
@@ -164,7 +177,9 @@ public final class ComparisonAnswer {
   private List<String> warnings(StyledAnswer run) {
     List<String> texts = new ArrayList<>();
     if (outcome == Outcome.WORSE) {
-      comparison.doubts().forEach(it -> texts.add(it + "; the later run counts as worse anyway"));
+      String anyway =
+          "; the %s counts as worse anyway".formatted(isPair() ? "new build" : "later run");
+      comparison.doubts().forEach(it -> texts.add(it + anyway));
     }
     texts.addAll(comparison.warnings());
     figures.possibly(Outcome.WORSE).forEach(it -> texts.add(possibility(it)));
@@ -217,7 +232,10 @@ public final class ComparisonAnswer {
           .or(() -> passes ? Optional.of(regression.investigation()) : Optional.empty());
     }
     return passes && !figures.possibly(Outcome.WORSE).isEmpty()
-        ? Optional.of(NextSteps.say("compare more runs, to tell such a change from chance"))
+        ? Optional.of(
+            NextSteps.say(
+                (isPair() ? "run the pair for longer" : "compare more runs")
+                    + ", to tell such a change from chance"))
         : Optional.empty();
   }
 
@@ -245,7 +263,7 @@ public final class ComparisonAnswer {
 
   /** Names the runs that were compared. */
   public String sides() {
-    return "Before: %s. After: %s."
+    return (isPair() ? "Old build: %s. New build: %s." : "Before: %s. After: %s.")
         .formatted(side(before, comparison.runsBefore()), side(after, comparison.runsAfter()));
   }
 

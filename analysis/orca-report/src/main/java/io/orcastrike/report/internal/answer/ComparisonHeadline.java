@@ -2,7 +2,9 @@ package io.orcastrike.report.internal.answer;
 
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison;
+import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.report.compare.TypicalTime.Rating;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.AnswerWording;
@@ -31,12 +33,50 @@ record ComparisonHeadline(
     if (comparison.outcome() == Outcome.NOT_COMPARABLE) {
       return plan + ": " + obstacle();
     }
+    if (comparison.isPair()) {
+      return plan + ": " + ofPair() + failures("; ");
+    }
     boolean passes = after.verdict() == Verdict.PASSED;
     boolean isContrary = comparison.outcome() == (passes ? Outcome.WORSE : Outcome.BETTER);
     return "%s %s at %s%s%s"
             .formatted(plan, state(), after.info().peak(), isContrary ? ", but " : ": ", change())
-        + inHeadline().map((isContrary ? ", and " : ", but ")::concat).orElse("")
+        + failures(isContrary ? ", and " : ", but ");
+  }
+
+  private String failures(String conjunction) {
+    return inHeadline().map(conjunction::concat).orElse("")
         + FailedRequests.ofPass(after).map("; "::concat).orElse("");
+  }
+
+  /** Says how the new build of a pair differs from the old one. Failures come before times. */
+  String ofPair() {
+    Outcome outcome = comparison.outcome();
+    if (outcome == Outcome.NOT_COMPARABLE) {
+      return obstacle();
+    }
+    if (endsElsewhere) {
+      return "requests end at other pages than in the old build";
+    }
+    TypicalFigures typical = new TypicalFigures(comparison);
+    if (outcome == Outcome.NOISE) {
+      return typical.ruledOut();
+    }
+    Optional<String> figure =
+        deciding
+            .filter(it -> it.outcome() == outcome)
+            .map(
+                it ->
+                    "%s is %s, against %s in the old build"
+                        .formatted(it.name(), it.text(it.after()), it.text(it.before())));
+    boolean isAboutFailures =
+        comparison.changes().stream()
+            .filter(it -> it.kind() == Change.Kind.ERRORS || it.kind() == Change.Kind.CHECK)
+            .anyMatch(it -> it.outcome() == outcome);
+    return typical
+        .clause(outcome == Outcome.WORSE ? Rating.SLOWER : Rating.FASTER)
+        .filter(_ -> !isAboutFailures)
+        .or(() -> figure)
+        .orElse("the old build passed a threshold that the new one fails");
   }
 
   /** Returns the reason or the warning that the headline gives in full, if any. */
@@ -98,7 +138,7 @@ record ComparisonHeadline(
   }
 
   private String obstacle() {
-    if (!hasVerdict(after) || !hasVerdict(before)) {
+    if (!comparison.isPair() && !(hasVerdict(after) && hasVerdict(before))) {
       return "the %s run was %s"
           .formatted(
               hasVerdict(after) ? "earlier" : "later",
@@ -107,7 +147,12 @@ record ComparisonHeadline(
     if (comparison.slowerOnBusierMachine()) {
       return change() + BUT_BUSIER;
     }
-    return AnswerWording.shortFirst(comparison.doubts()).orElse("these runs may hide a regression");
+    return AnswerWording.shortFirst(comparison.doubts())
+        .orElseGet(
+            () ->
+                hasVerdict(before)
+                    ? "these runs may hide a regression"
+                    : "the old build's run was " + Formats.words(before.verdict()));
   }
 
   static boolean hasVerdict(RunReport run) {

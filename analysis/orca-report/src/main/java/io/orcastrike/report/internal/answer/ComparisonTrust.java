@@ -35,13 +35,17 @@ final class ComparisonTrust {
       return Trust.sentences(List.of("these runs cannot rule out a regression", machine));
     }
     List<String> text = new ArrayList<>();
-    text.add(
-        "%s compared with %s%s."
-            .formatted(
-                Formats.plural(comparison.runsAfter(), "run"),
-                Formats.plural(comparison.runsBefore(), "earlier run"),
-                isCoarse() ? ", so only a large change would show" : ""));
-    text.add(after.detailsBeside(before));
+    if (comparison.isPair()) {
+      text.add(after.detailsBeside(before, "Old build", "New build"));
+    } else {
+      text.add(
+          "%s compared with %s%s."
+              .formatted(
+                  Formats.plural(comparison.runsAfter(), "run"),
+                  Formats.plural(comparison.runsBefore(), "earlier run"),
+                  isCoarse() ? ", so only a large change would show" : ""));
+      text.add(after.detailsBeside(before));
+    }
     List<String> unjudged = comparison.unjudged();
     if (!unjudged.isEmpty()) {
       text.add("Orca could not compare " + String.join(", ", Texts.few(unjudged)));
@@ -62,6 +66,8 @@ final class ComparisonTrust {
   }
 
   private boolean isCoarse() {
-    return comparison.outcome() == Outcome.NOISE && comparison.runsBefore() < ENOUGH_RUNS;
+    return !comparison.isPair()
+        && comparison.outcome() == Outcome.NOISE
+        && comparison.runsBefore() < ENOUGH_RUNS;
   }
 }

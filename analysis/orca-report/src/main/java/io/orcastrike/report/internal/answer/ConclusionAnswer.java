@@ -6,6 +6,7 @@ import io.orcastrike.report.compare.BaselineResult.Storage;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.compare.Conclusion;
+import io.orcastrike.report.internal.answer.StyledAnswer.Part;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.RunOutcome;
@@ -13,12 +14,15 @@ import io.orcastrike.result.RunOutcome.BaselineVerdict;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.NextSteps;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
  * Chooses the one {@link StyledAnswer} of a run: that of its comparison with a baseline if that
- * agrees with the exit code, and otherwise the run's own.
+ * agrees with the exit code, and otherwise the run's own. In a pair, a run that failed keeps its
+ * own.
  */
 public record ConclusionAnswer(Conclusion run) {
   public StyledAnswer answer() {
@@ -60,13 +64,49 @@ public record ConclusionAnswer(Conclusion run) {
             .map(ComparisonAnswer::answer)
             .orElseGet(() -> run.runOutcome() == Verdict.PASSED ? ofPass(result) : ofRun());
     return StyledAnswerBuilder.builder(answer)
-        .baseline((comparisonLeftOut(result) + " " + storage(result)).strip())
+        .baseline(standing(result))
         .next(run.isRejected() ? fixOrAccept(result, answer) : answer.next())
         .build()
         .withWarnings(result.warnings());
   }
 
+  private Optional<Part> standing(BaselineResult result) {
+    if (result.storage() != Storage.PAIRED) {
+      String text = (comparisonLeftOut(result) + " " + storage(result)).strip();
+      return Optional.of(Part.of("Baseline", List.of(text)));
+    }
+    if (run.report().info().isSmoke()) {
+      return Optional.of(Part.of("Against", List.of("A smoke run is not compared.")));
+    }
+    return comparison()
+        .filter(_ -> !isComparisonDecisive())
+        .map(
+            it ->
+                "%s: %s."
+                    .formatted(
+                        ComparisonAnswer.words(result.outcome().orElseThrow(), false),
+                        it.headline().ofPair()))
+        .map(text -> Part.of("Against", List.of(text)));
+  }
+
+  private List<Line> fixOrAcceptPair(BaselineResult result) {
+    Comparison changes = result.comparison().orElseThrow();
+    Map<String, String> against =
+        new TreeMap<>(result.reference().orElseThrow().info().parameters());
+    against.keySet().retainAll(changes.against());
+    return new NextSteps(run.report().info())
+        .acceptPair(
+            changes.outcome() == Outcome.WORSE
+                ? "undo the change or, if it is intended, accept it"
+                : "solve the problem above, and run the pair again. Only if your change rules out"
+                    + " a comparison, accept it",
+            against);
+  }
+
   private List<Line> fixOrAccept(BaselineResult result, StyledAnswer answer) {
+    if (result.storage() == Storage.PAIRED) {
+      return fixOrAcceptPair(result);
+    }
     NextSteps steps = new NextSteps(run.report().info());
     if (result.isUnreadable()) {
       return steps.accept(
@@ -116,7 +156,8 @@ public record ConclusionAnswer(Conclusion run) {
                 changes ->
                     run.runOutcome() == Verdict.PASSED
                         || (run.runOutcome() == Verdict.FAILED
-                            && changes.outcome() == Outcome.WORSE))
+                            && changes.outcome() == Outcome.WORSE
+                            && !changes.isPair()))
             .isPresent();
   }
 
@@ -197,6 +238,7 @@ public record ConclusionAnswer(Conclusion run) {
     return "This run was not stored"
         + switch (result.storage()) {
           case STORED, PENDING -> " yet.";
+          case PAIRED -> ".";
           case REJECTED -> result.isUnreadable() ? "." : ", because the change was not accepted.";
           case INELIGIBLE ->
               whyNotCompared()

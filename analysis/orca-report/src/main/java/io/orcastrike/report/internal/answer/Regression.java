@@ -7,6 +7,7 @@ import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.CostChange;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.compare.Comparison.StatementChange;
+import io.orcastrike.report.compare.TypicalTime.Rating;
 import io.orcastrike.report.internal.format.CostFormat;
 import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.ErrorGroup;
@@ -152,7 +153,8 @@ public record Regression(RunReport after, Comparison comparison) {
   }
 
   private boolean isSlower() {
-    return isWorse(Change.Kind.LATENCY);
+    return isWorse(Change.Kind.LATENCY)
+        || comparison.typicalTimes().stream().anyMatch(it -> it.rating() == Rating.SLOWER);
   }
 
   private boolean isWorse(Change.Kind kind) {

@@ -74,7 +74,7 @@ public final class RunAnswer {
         plain.trust(),
         plain.trustText(),
         plain.next(),
-        "");
+        /* baseline= */ Optional.empty());
   }
 
   private List<Figures<?>> figures() {

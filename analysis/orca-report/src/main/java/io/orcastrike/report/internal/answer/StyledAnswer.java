@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param allWarnings what a reader should know, although it did not decide the outcome
  * @param trustText the sentences that explain the level of trust
  * @param next one step
- * @param baseline what became of the run in its baseline; empty if it has none
+ * @param baseline what became of the run in its baseline or its pair, if the rest does not say
  */
 @RecordBuilder
 public record StyledAnswer(
@@ -45,7 +45,7 @@ public record StyledAnswer(
     Answer.Trust trustLevel,
     String trustText,
     List<Line> next,
-    String baseline) {
+    Optional<Part> baseline) {
 
   /** Lines under a label. */
   public record Part(String label, List<Line> lines) {
@@ -110,7 +110,7 @@ public record StyledAnswer(
         new Part("Cause", cause),
         Part.of("Warning", warnings()),
         Part.of("Trust", List.of(trust())),
-        Part.of("Baseline", baseline.isEmpty() ? List.of() : List.of(baseline)),
+        baseline.orElse(new Part("", List.of())),
         new Part("Next", next));
   }
 
@@ -141,7 +141,7 @@ public record StyledAnswer(
         words.trust(),
         words.trustText(),
         words.next(),
-        "");
+        Optional.empty());
   }
 
   /** Returns a copy with another next step. */

@@ -76,8 +76,11 @@ public final class SummaryMarkdown {
   }
 
   private static String details(ComparisonAnswer answer) {
-    StringBuilder details =
-        new StringBuilder(MarkdownTables.figures(answer.figures().all(MAX_FIGURES)));
+    StringBuilder details = new StringBuilder();
+    if (!answer.figures().typical().rows().isEmpty()) {
+      details.append(MarkdownTables.figures(answer.figures().typical().table(MAX_FIGURES)));
+    }
+    details.append(MarkdownTables.figures(answer.figures().all(MAX_FIGURES)));
     addParagraph(details, answer.notes());
     return folded("The comparison in detail", details.toString());
   }

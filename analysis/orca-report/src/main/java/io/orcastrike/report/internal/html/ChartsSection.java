@@ -23,11 +23,11 @@ final class ChartsSection {
     this.html = html;
   }
 
-  static void write(HtmlWriter html, RunReport report, @Nullable RunReport earlier) {
+  static void write(HtmlWriter html, RunReport report, @Nullable OtherRun earlier) {
     new ChartsSection(html).write(report, earlier);
   }
 
-  private void write(RunReport report, @Nullable RunReport earlier) {
+  private void write(RunReport report, @Nullable OtherRun earlier) {
     if (report.timeline().isEmpty()) {
       return;
     }
@@ -76,7 +76,7 @@ final class ChartsSection {
     html.end();
   }
 
-  private static HtmlWriter curve(RunReport report, @Nullable RunReport earlier) {
+  private static HtmlWriter curve(RunReport report, @Nullable OtherRun earlier) {
     List<PercentileCurve.Line> lines = new ArrayList<>();
     lines.add(
         new PercentileCurve.Line(
@@ -84,7 +84,7 @@ final class ChartsSection {
     if (earlier != null) {
       lines.add(
           new PercentileCurve.Line(
-              "earlier run", ChartColor.GREY, true, earlier.measured().timesMicros()));
+              earlier.label(), ChartColor.GREY, true, earlier.report().measured().timesMicros()));
     }
     return PercentileCurve.svg(lines);
   }

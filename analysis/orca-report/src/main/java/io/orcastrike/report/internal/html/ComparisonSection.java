@@ -19,9 +19,13 @@ final class ComparisonSection {
     HeaderSection.title(html, plan, comparison.sides());
     html.begin("div", "class", "opening");
     AnswerSection.write(html, "verdict", answer);
-    comparison
-        .deciding()
-        .ifPresent(figure -> chart(html, figure, comparison.isDecidedByAllowance()));
+    if (comparison.isPair()) {
+      IntervalChart.write(html, comparison.figures().typical());
+    } else {
+      comparison
+          .deciding()
+          .ifPresent(figure -> chart(html, figure, comparison.isDecidedByAllowance()));
+    }
     html.end().end();
   }
 
@@ -54,6 +58,9 @@ final class ComparisonSection {
   static void writeDetails(HtmlWriter html, ComparisonAnswer comparison) {
     html.section("comparison", "Comparison");
     comparison.notes().forEach(note -> html.element("p", note, "class", "quiet", "dir", "auto"));
+    if (!comparison.figures().typical().rows().isEmpty()) {
+      AnswerSection.write(html, "all", comparison.figures().typical().table(MAX_ROWS));
+    }
     AnswerSection.write(html, "all", comparison.figures().all(MAX_ROWS));
     HtmlTable.writeTitled(
         html, "set-up-table", "Setup differences", comparison.figures().setUp(MAX_ROWS));

@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run's report as one self-contained HTML file of at most 1.5 MB, or 2 MB with a profile. It
- * opens from disk and is readable without scripts.
+ * A run's report as one self-contained HTML file of at most 1.5 MB, or 2.5 MB with a profile or an
+ * old build. It opens from disk and is readable without scripts.
  *
  * <p>Immutable.
  */
@@ -35,14 +35,14 @@ public final class ReportPage {
   private final Deliveries deliveries;
   private final String title;
   private final Consumer<PageBody> opening;
-  private final @Nullable RunReport earlier;
+  private final @Nullable OtherRun earlier;
 
   private ReportPage(
       RunReport report,
       Deliveries deliveries,
       String title,
       Consumer<PageBody> opening,
-      @Nullable RunReport earlier) {
+      @Nullable OtherRun earlier) {
     this.report = report;
     this.deliveries = deliveries;
     this.title = title;
@@ -76,7 +76,16 @@ public final class ReportPage {
         run.deliveries(),
         title(report, answer),
         opening,
-        run.baseline().flatMap(BaselineResult::reference).orElse(null));
+        run.baseline()
+            .flatMap(
+                result ->
+                    result
+                        .reference()
+                        .map(
+                            it ->
+                                new OtherRun(
+                                    it, result.storage() == BaselineResult.Storage.PAIRED)))
+            .orElse(null));
   }
 
   /** Returns the page of a run that ended so, without the details of any comparison. */
@@ -100,7 +109,12 @@ public final class ReportPage {
           ComparisonSection.writeOpening(body.top(), report.info().plan(), answer, compared);
           ComparisonSection.writeDetails(body.folded(), compared);
         };
-    return new ReportPage(report, deliveries, title(report, answer), both, earlierReport);
+    return new ReportPage(
+        report,
+        deliveries,
+        title(report, answer),
+        both,
+        new OtherRun(earlierReport, change.isPair()));
   }
 
   /** Returns the page of a capacity search, whose best trial is this run. */
@@ -145,7 +159,11 @@ public final class ReportPage {
     frame.endSections();
     frame.data("orca-data", PageData.of(report));
     if (earlier != null) {
-      frame.data("orca-earlier", PageData.ofEarlier(earlier));
+      frame.data(
+          "orca-earlier",
+          earlier.isOldBuild()
+              ? PageData.of(earlier.report())
+              : PageData.ofEarlier(earlier.report()));
     }
     frame.end();
     return html.toString();

@@ -23,7 +23,7 @@ final class RunSections {
 
   /** Writes the sections of a run, with any earlier run in its percentile curve. */
   static void write(
-      PageBody body, RunReport report, Deliveries deliveries, @Nullable RunReport earlier) {
+      PageBody body, RunReport report, Deliveries deliveries, @Nullable OtherRun earlier) {
     List<Breach> breaches = new Breaches(report).all();
     Predicate<Threshold.Kind> broke =
         kind -> breaches.stream().anyMatch(each -> each.result().kind() == kind);

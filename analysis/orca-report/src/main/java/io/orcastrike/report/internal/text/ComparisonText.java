@@ -8,6 +8,12 @@ public record ComparisonText(ComparisonAnswer comparison) {
   private static final int MAX_ROWS = 100;
 
   public void addDetails(TextPage page) {
+    if (!comparison.figures().typical().rows().isEmpty()) {
+      page.section(
+          "typical times, against the old build",
+          new AnswerText(page.capabilities())
+              .lines(comparison.figures().typical().table(MAX_ROWS)));
+    }
 
     page.section(
         "all figures, changed or not",

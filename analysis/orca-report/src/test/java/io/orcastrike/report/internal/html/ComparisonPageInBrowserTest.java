@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.ResultFiles;
+import io.orcastrike.report.compare.CompareSettings;
 import io.orcastrike.report.compare.Comparison;
 import io.orcastrike.report.compare.Comparisons;
+import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import java.nio.file.Path;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
@@ -50,6 +53,26 @@ class ComparisonPageInBrowserTest {
     browser.driver().findElement(By.partialLinkText("History")).click();
 
     assertThat(browser.text("h1")).startsWith("History of");
+  }
+
+  @Test
+  void drawsBothBuildsOfAPairInTheSameCharts() throws Exception {
+    Path page = folder.resolve("pair.html");
+    Comparison pair = RunComparer.pair(REPORT, SLOWER, Set.of("url"), CompareSettings.DEFAULT);
+    ReportPage.of(SLOWER).against(REPORT, pair).writeTo(page);
+    browser.open(page);
+    browser.await("document.querySelector('#chart-curve canvas')");
+
+    assertThat(browser.text("#change")).contains("Typical time", "% to +");
+    assertThat(browser.text("#chart-curve .u-legend")).contains("old build");
+    assertThat(browser.text("#chart-requests .u-legend")).contains("old all /s");
+    assertThat(browser.text("#chart-latency .u-legend")).contains("old median", "old p95");
+
+    browser.run(
+        "const filter = document.getElementById('filter'); filter.selectedIndex = 2;"
+            + " filter.dispatchEvent(new Event('change'))");
+    assertThat(browser.text("#chart-latency .u-legend")).contains("old median");
+    assertThat(browser.complaints()).isEmpty();
   }
 
   @Test

@@ -186,12 +186,31 @@ function middles(time) {
   return time.from.map((from, i) => (from + time.to[i]) / 2);
 }
 
+const endedPerSecond = (time) => perSecond(time, time.succeeded.map((value, i) => value + time.failed[i]));
+
+/**
+ * Draws lines over time, each a label, a color, what gives its values, and further options.
+ * In a pair, the old build gets a dashed copy of those that `paired` names.
+ */
+function drawLines(page, name, scale, lines, paired) {
+  const x = middles(page.time);
+  const all = lines.map(([label, color, values, more]) => [series(label, color, threeDigits, more), values(page.time)]);
+  if (page.other?.isOldBuild && otherRow(page) >= 0) {
+    const old = page.isFiltered() ? timeOf(spansOf(page.other.courses, otherRow(page))) : page.other.time;
+    const places = x.map((second) => old.to.findIndex((to, i) => old.from[i] <= second && second < to));
+    for (const [label, color, values] of lines.filter(([label]) => paired.includes(label))) {
+      const its = values(old);
+      all.push([series('old ' + label, color, threeDigits, { dash: [6, 4] }), places.map((i) => its[i] ?? null)]);
+    }
+  }
+  return draw(page, name, overTime(page, scale, all.map(([line]) => line)), [x, ...all.map(([, values]) => values)]);
+}
+
 function drawRequests(page) {
-  const time = page.time;
-  const ended = time.succeeded.map((value, i) => value + time.failed[i]);
-  return draw(page, 'requests', overTime(page, countScale(), [
-    series('all /s', 'blue', threeDigits), series('failed /s', 'red', threeDigits),
-  ]), [middles(time), perSecond(time, ended), perSecond(time, time.failed)]);
+  return drawLines(page, 'requests', countScale(), [
+    ['all /s', 'blue', endedPerSecond],
+    ['failed /s', 'red', (time) => perSecond(time, time.failed)],
+  ], ['all /s', 'failed /s']);
 }
 
 /** Users and starts are only known for the whole run, whichever row is chosen. */
@@ -215,13 +234,12 @@ function drawLoad(page) {
 }
 
 function drawLatency(page) {
-  const time = page.time;
-  return draw(page, 'latency', overTime(page, latencyScale(), [
-    series('max', 'grey', threeDigits, { dash: [1, 3] }),
-    series('p99', 'red', threeDigits),
-    series('p95', 'purple', threeDigits),
-    series('median', 'blue', threeDigits),
-  ]), [middles(time), ...[time.p100, time.p99, time.p95, time.p50].map(inMillis)]);
+  return drawLines(page, 'latency', latencyScale(), [
+    ['max', 'grey', (time) => inMillis(time.p100), { dash: [1, 3] }],
+    ['p99', 'red', (time) => inMillis(time.p99)],
+    ['p95', 'purple', (time) => inMillis(time.p95)],
+    ['median', 'blue', (time) => inMillis(time.p50)],
+  ], ['p95', 'median']);
 }
 
 /** A live page hides this chart until there is an error. */

@@ -8,13 +8,19 @@ function same(rows, wanted) {
   return rows.findIndex((row) => names.every((name) => row[name] === wanted[name]));
 }
 
+/** The other run's row for the chosen one; -1 if it has none. */
+function otherRow(page) {
+  return page.row === null ? 0 : same(page.other.courses.rows, page.courses.rows[page.row]);
+}
+
 /** The first row has all requests of the run. */
 function curveLines(page) {
   const timesOf = (sums, row) => sums[row]?.times ?? new Times();
   const lines = [['this run', 'red', timesOf(page.sums, page.row ?? 0)]];
   if (page.other) {
-    const row = page.row === null ? 0 : same(page.other.courses.rows, page.courses.rows[page.row]);
-    lines.push(['earlier run', 'grey', timesOf(page.other.sums, row), [6, 4]]);
+    const { courses, isOldBuild } = page.other;
+    const { first, last } = isOldBuild ? courses.covered(page.range.from, page.range.to) : courses.covered(0, Infinity);
+    lines.push([isOldBuild ? 'old build' : 'earlier run', 'grey', timesOf(courses.sums(first, last), otherRow(page)), [6, 4]]);
   }
   return lines;
 }

@@ -99,8 +99,9 @@ class Page {
 function earlierRun() {
   const embedded = document.getElementById('orca-earlier');
   if (!embedded) return null;
-  const courses = new Courses(JSON.parse(embedded.textContent));
-  return { courses, sums: courses.sums(0, courses.grid.from.length - 1) };
+  const data = JSON.parse(embedded.textContent);
+  // Only the old build of a pair ran at the same time, and has figures over time.
+  return { courses: new Courses(data), time: data.time, isOldBuild: data.time.from.length > 0 };
 }
 
 function element(tag, text, attributes = {}) {
