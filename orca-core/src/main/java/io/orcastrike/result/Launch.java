@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
  *
  * @param tool what started the run
  * @param run the command that starts it again, without its scale and its seed
- * @param runWithoutBaseline the same command without the options of a baseline
+ * @param runWithoutBaseline the same command without the options of a baseline or a pair
  * @param search the command that searches for the capacity of the same test, without its highest
  *     load, its hold time and its number of trials
  * @param check the command that checks the same test, with the same parameters

@@ -100,14 +100,19 @@ public final class ResultFiles implements ResultStore {
   }
 
   /**
-   * Returns a new store that makes its run a pair: the test also runs against the old build, in
-   * place of any earlier one. The store compares the two runs, and writes {@code comparison.json}
-   * too.
+   * Returns a new store that makes its run a pair: the test also runs against the old build. The
+   * store compares the two runs, and writes {@code comparison.json} too.
    *
    * @throws IllegalArgumentException if this store has a baseline
+   * @throws IllegalStateException if it already has an old build
    */
   @Experimental
   public ResultFiles against(OldBuild old) {
+    if (oldBuild.isPresent()) {
+      throw new IllegalStateException(
+          "a run can have only one old build; remove either the one in the code or the one in the"
+              + " settings");
+    }
     return of(baseline, Optional.of(old));
   }
 

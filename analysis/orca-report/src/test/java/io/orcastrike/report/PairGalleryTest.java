@@ -37,7 +37,7 @@ class PairGalleryTest {
   private static final String OLD = "http://localhost:8080";
   private static final String NEW = "http://localhost:8081";
 
-  /** A request that takes this long fails, as one that the build does not know. */
+  /** In place of a time, this makes a request fail, as one that the build does not know. */
   private static final int MISSING = -1;
 
   private static final Map<List<Integer>, RunReport> SIMULATED = new HashMap<>();
@@ -45,7 +45,7 @@ class PairGalleryTest {
   @TempDir Path folder;
 
   private OldBuild oldBuild = OldBuild.at(Map.of("url", OLD));
-  private Launch launch = new Launch(Launch.Tool.COMMAND_LINE, "orca run Shop.java", "", "", "");
+  private Launch launch = launch(Launch.Tool.COMMAND_LINE, "orca run Shop.java", " --against ");
 
   @ParameterizedTest
   @CsvSource({
@@ -78,9 +78,13 @@ class PairGalleryTest {
 
   @Test
   void namesAcceptingInTermsOfMaven() throws Exception {
-    launch = new Launch(Launch.Tool.MAVEN, "mvn orca:run", "", "", "");
+    launch = launch(Launch.Tool.MAVEN, "mvn orca:run", " -Dorca.against.");
 
     assertAnswer("worse-under-maven", 99, run(OLD, 40, 100), run(NEW, 40, 124));
+  }
+
+  private static Launch launch(Launch.Tool tool, String run, String against) {
+    return new Launch(tool, run + against + "url=" + OLD, run, "orca find Shop.java", "", "");
   }
 
   private void assertAnswer(String name, int exitCode, RunReport old, RunReport current)

@@ -134,7 +134,7 @@ public final class OrcaRunner {
     if (settings.accepts()
         && settings.baseline().isEmpty()
         && settings.oldBuild(against).isEmpty()) {
-      warn("orca.baselineAccept does not apply to a run without a baseline or an old build");
+      warn("orca.baselineAccept applies only with orca.baseline, orca.against.NAME or runAgainst");
     }
     Orca.Builder run = configure(asked);
     if (settings.smoke()) {

@@ -81,7 +81,7 @@ class AgainstOptionTest {
 
       assertThat(console.run("run", "Shop.java", "--param", url, "--against", url + "/"))
           .isEqualTo(98);
-      assertThat(console.out()).contains("both runs called only " + server.address());
+      assertThat(console.out()).contains("both runs may have measured the same build");
     }
   }
 

@@ -6,12 +6,12 @@ import io.orcastrike.result.Distribution.Bucket;
 import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.Stats.Point;
 import java.util.Arrays;
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.TreeMap;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
@@ -39,8 +39,6 @@ final class PairedRatio {
 
   private static final int BISECTIONS = 24;
 
-  private record Interval(double middle, double halfWidth) {}
-
   private PairedRatio() {}
 
   /**
@@ -53,29 +51,20 @@ final class PairedRatio {
     if (shifts.length < MIN_BLOCKS) {
       return Optional.empty();
     }
-    // A stall of one build must not hide what all other blocks show. So up to a fifth of them is
-    // trimmed from each end, if that narrows the interval (Jaeckel, 1971).
-    Interval best =
-        IntStream.rangeClosed(0, shifts.length / 5)
-            .mapToObj(trimmed -> interval(shifts, trimmed, falseAlarms))
-            .min(Comparator.comparingDouble(Interval::halfWidth))
-            .orElseThrow();
-    double typical = Math.exp(best.middle());
-    double factor = Math.exp(Math.min(best.halfWidth(), MAX_SHIFT)) * (1 + MARGIN);
-    return Optional.of(new Ratio(typical, typical / factor, typical * factor));
-  }
-
-  /** Returns the t interval of a trimmed mean, with the standard error of Yuen (1974). */
-  private static Interval interval(double[] sorted, int trimmed, double falseAlarms) {
-    int end = sorted.length - trimmed;
-    int kept = end - trimmed;
-    double[] winsorized =
-        Arrays.stream(sorted).map(it -> Math.clamp(it, sorted[trimmed], sorted[end - 1])).toArray();
-    double mean = Arrays.stream(winsorized).average().orElseThrow();
-    double squares = Arrays.stream(winsorized).map(it -> (it - mean) * (it - mean)).sum();
-    return new Interval(
-        Arrays.stream(sorted, trimmed, end).average().orElseThrow(),
-        StudentT.exceededWith(falseAlarms, kept - 1) * Math.sqrt(squares / kept / (kept - 1)));
+    int blocks = shifts.length;
+    double mean = Arrays.stream(shifts).average().orElseThrow();
+    double squares = Arrays.stream(shifts).map(it -> (it - mean) * (it - mean)).sum();
+    // A stall of one build widens a t interval, and must not hide what all blocks show. So the
+    // interval ends at the extreme blocks, if chance rarely puts all of them on one side.
+    double allOnOneSide = Math.pow(0.5, blocks);
+    boolean isBounded = allOnOneSide <= falseAlarms / 2;
+    double halfWidth =
+        StudentT.exceededWith(isBounded ? falseAlarms - allOnOneSide : falseAlarms, blocks - 1)
+            * Math.sqrt(squares / blocks / (blocks - 1));
+    double low = Math.max(mean - halfWidth, isBounded ? shifts[0] : -MAX_SHIFT);
+    double high = Math.min(mean + halfWidth, isBounded ? shifts[blocks - 1] : MAX_SHIFT);
+    return Optional.of(
+        new Ratio(Math.exp(mean), Math.exp(low) / (1 + MARGIN), Math.exp(high) * (1 + MARGIN)));
   }
 
   /** Returns the shift of each block in which both builds had a success, sorted. */
@@ -86,30 +75,38 @@ final class PairedRatio {
             .mapToInt(point -> point.toSecond() - point.fromSecond())
             .max()
             .orElse(1);
-    Map<Integer, List<Point>> ofOld = bySpan(old, grain);
-    Map<Integer, List<Point>> ofNew = bySpan(current, grain);
-    List<Integer> spans = ofOld.keySet().stream().filter(ofNew::containsKey).sorted().toList();
-    long values = Math.min(count(ofOld, spans), count(ofNew, spans));
-    int blocks = Math.min(spans.size(), Math.clamp(values / VALUES_PER_BLOCK, 0, MAX_BLOCKS));
-    return IntStream.range(0, blocks)
-        .mapToObj(i -> spans.subList(i * spans.size() / blocks, (i + 1) * spans.size() / blocks))
-        .mapToDouble(block -> shift(LogTimes.of(ofOld, block), LogTimes.of(ofNew, block)))
-        .sorted()
-        .toArray();
+    NavigableMap<Integer, Distribution> ofOld = bySpan(old, grain);
+    NavigableMap<Integer, Distribution> ofNew = bySpan(current, grain);
+    if (ofOld.isEmpty() || ofNew.isEmpty()) {
+      return new double[0];
+    }
+    int from = Math.max(ofOld.firstKey(), ofNew.firstKey());
+    int spans = Math.max(0, Math.min(ofOld.lastKey(), ofNew.lastKey()) + 1 - from);
+    long values = Math.min(count(ofOld, from, from + spans), count(ofNew, from, from + spans));
+    int blocks = Math.min(spans, Math.clamp(values / VALUES_PER_BLOCK, 0, MAX_BLOCKS));
+    DoubleStream.Builder shifts = DoubleStream.builder();
+    for (int i = 0; i < blocks; i++) {
+      int start = from + i * spans / blocks;
+      int end = from + (i + 1) * spans / blocks;
+      LogTimes was = LogTimes.of(ofOld.subMap(start, end).values());
+      LogTimes is = LogTimes.of(ofNew.subMap(start, end).values());
+      if (was.total() > 0 && is.total() > 0) {
+        shifts.add(shift(was, is));
+      }
+    }
+    return shifts.build().sorted().toArray();
   }
 
-  private static Map<Integer, List<Point>> bySpan(List<Point> points, int grain) {
-    return points.stream()
+  private static NavigableMap<Integer, Distribution> bySpan(List<Point> points, int grain) {
+    NavigableMap<Integer, Distribution> spans = new TreeMap<>();
+    points.stream()
         .filter(point -> !point.timesMicros().isEmpty())
-        .collect(Collectors.groupingBy(point -> point.fromSecond() / grain));
+        .forEach(it -> spans.merge(it.fromSecond() / grain, it.timesMicros(), Distribution::plus));
+    return spans;
   }
 
-  private static Stream<Distribution> times(Map<Integer, List<Point>> points, List<Integer> spans) {
-    return spans.stream().map(points::get).flatMap(List::stream).map(Point::timesMicros);
-  }
-
-  private static long count(Map<Integer, List<Point>> points, List<Integer> spans) {
-    return times(points, spans).mapToLong(Distribution::count).sum();
+  private static long count(NavigableMap<Integer, Distribution> spans, int from, int to) {
+    return spans.subMap(from, to).values().stream().mapToLong(Distribution::count).sum();
   }
 
   /**
@@ -123,9 +120,9 @@ final class PairedRatio {
   /** The logarithms of a histogram's values in ascending order, and how many there are of each. */
   @SuppressWarnings("ArrayRecordComponent") // never compared or handed out
   private record LogTimes(double[] values, long[] counts, long total) {
-    static LogTimes of(Map<Integer, List<Point>> points, List<Integer> spans) {
+    static LogTimes of(Collection<Distribution> spans) {
       DistributionBuilder all = new DistributionBuilder();
-      times(points, spans).forEach(all::add);
+      spans.forEach(all::add);
       List<Bucket> buckets = all.build().buckets();
       return new LogTimes(
           buckets.stream().mapToDouble(it -> Math.log(Math.max(1, it.upTo()))).toArray(),

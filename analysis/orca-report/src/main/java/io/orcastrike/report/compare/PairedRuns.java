@@ -36,11 +36,14 @@ record PairedRuns(RunReport old, RunReport current) {
       String why = old.reasons().isEmpty() ? "" : ": " + old.reasons().getFirst();
       return List.of("the old build's run was " + Formats.words(old.verdict()) + why);
     }
-    List<String> targets = current.info().targets();
-    if (!targets.isEmpty() && Set.copyOf(targets).equals(Set.copyOf(old.info().targets()))) {
+    List<String> ofOld = old.info().targets();
+    List<String> ofNew = current.info().targets();
+    List<String> all = Stream.concat(ofNew.stream(), ofOld.stream()).distinct().toList();
+    // A client in a static field reports its calls to only one of the runs.
+    if (!all.isEmpty() && (ofOld.containsAll(all) || ofNew.containsAll(all))) {
       return List.of(
-          "both runs called only %s, so they may have measured the same build"
-              .formatted(String.join(", ", Texts.few(targets))));
+          "both runs may have measured the same build: between them, they called only "
+              + String.join(", ", Texts.few(all)));
     }
     return List.of();
   }
@@ -68,7 +71,7 @@ record PairedRuns(RunReport old, RunReport current) {
 
   /**
    * Selects the changes that come from a request that the old build lacks: those of the request,
-   * and of the groups and the scenario around it.
+   * and those of its whole scenario and its groups.
    */
   Predicate<Change> ofMissingRequests() {
     RunSamples was = new RunSamples(old);
@@ -77,10 +80,11 @@ record PairedRuns(RunReport old, RunReport current) {
             .filter(name -> was.steps(name).stream().anyMatch(was::hasOnlyFailed))
             .collect(Collectors.toSet());
     return change ->
-        change.key().step().isPresent()
-            ? was.hasOnlyFailed(change.key())
-            : change.kind() != Change.Kind.CHECK
-                && change.key().scenario().filter(scenarios::contains).isPresent();
+        change.kind() != Change.Kind.CHECK
+            && change.key().scenario().filter(scenarios::contains).isPresent()
+            && (change.key().step().isEmpty()
+                || was.measured(change.key()).kind() == Stats.Kind.GROUP
+                || was.hasOnlyFailed(change.key()));
   }
 
   /** Names the requests that were not judged, each with the reason. */

@@ -133,8 +133,17 @@ final class RunChanges {
 
   /** Tells whether a pair's typical times show that a possible change of a time is no chance. */
   private boolean isCertain(Change possible) {
+    Rating way = possible.outcome() == Outcome.WORSE ? Rating.SLOWER : Rating.FASTER;
+    boolean isRequest = typicalTimes.stream().anyMatch(it -> it.key().equals(possible.key()));
     return possible.kind() == Change.Kind.LATENCY
-        && isTypically(possible.outcome() == Outcome.WORSE ? Rating.SLOWER : Rating.FASTER);
+        && typicalTimes.stream()
+            .filter(it -> it.rating() == way)
+            .map(TypicalTime::key)
+            .anyMatch(
+                key ->
+                    isRequest
+                        ? key.equals(possible.key())
+                        : key.scenario().equals(possible.key().scenario()));
   }
 
   private boolean isTypically(Rating rating) {

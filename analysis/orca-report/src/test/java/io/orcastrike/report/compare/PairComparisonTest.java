@@ -9,12 +9,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PairComparisonTest {
@@ -113,6 +117,30 @@ class PairComparisonTest {
     assertThat(pair(run(1).breaksThreshold(), run(2)).outcome()).isEqualTo(NOISE);
     assertThat(pair(run(1).breaksThreshold(), run(2).slower(1.2)).outcome()).isEqualTo(WORSE);
     assertThat(pair(run(1).verdict(Verdict.INVALID), run(2)).outcome()).isEqualTo(NOT_COMPARABLE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a, a, NOT_COMPARABLE",
+    "a, '', NOT_COMPARABLE",
+    "'', a, NOT_COMPARABLE",
+    "a b, a, NOT_COMPARABLE",
+    "a, b, NOISE",
+    "a login, b login, NOISE",
+    "'', '', NOISE"
+  })
+  void needsAnAddressOfItsOwnForEachBuild(String ofOld, String ofNew, Outcome expected) {
+    assertThat(
+            pair(calling(run(1), ofOld), calling(run(2), ofNew), CompareSettings.DEFAULT).outcome())
+        .isEqualTo(expected);
+  }
+
+  private static RunReport calling(SimulatedRun run, String hosts) {
+    RunReport report = run.report();
+    List<String> targets = Stream.of(hosts.split(" ")).filter(it -> !it.isEmpty()).toList();
+    return RunReportData.toBuilder(report)
+        .info(RunInfoData.toBuilder(report.info()).targets(targets).build())
+        .build();
   }
 
   @Test

@@ -80,9 +80,9 @@ class PairedRatioTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 1, 4, 8, 16, 100, 120})
+  @ValueSource(ints = {0, 1, 4, 8, 16, 32, 60, 100, 120})
   void findsASlowdownDespiteAStallOfTheNewBuild(int seconds) {
-    List<Point> stalled = points(2, 1, second -> second >= 120 - seconds ? 2_000 : 12);
+    List<Point> stalled = points(2, 1, second -> second >= 120 - seconds ? 2_000 : 13);
 
     assertThat(ratio(points(1, 1, _ -> 10), stalled).low()).isGreaterThan(1);
   }
@@ -117,6 +117,16 @@ class PairedRatioTest {
 
     assertThat(ratio.low()).isBetween(0.85, 1.0);
     assertThat(ratio.high()).isBetween(1.0, 1.15);
+  }
+
+  @Test
+  void judgesARareRequestThatTheBuildsNeverHaveInTheSameSecond() {
+    List<Point> old =
+        points(1, 1, _ -> 10).stream().filter(it -> it.fromSecond() % 4 == 0).toList();
+    List<Point> slower =
+        points(2, 1, _ -> 15).stream().filter(it -> it.fromSecond() % 4 == 2).toList();
+
+    assertThat(ratio(old, slower).low()).isGreaterThan(1);
   }
 
   @Test

@@ -174,7 +174,8 @@ public final class Leader {
       reports.fail(e);
     } finally {
       state = RunState.FINISHING;
-      endPairedLoad();
+      endPairedLoad(
+          reports.earlyEnd().or(() -> Optional.of(StopReason.crashed("the leader failed"))));
       if (!isTornDown) {
         test.discard();
       }
@@ -210,7 +211,7 @@ public final class Leader {
       waker = inbox::wake;
       try {
         generateLoad(machine, inbox);
-        endPairedLoad();
+        endPairedLoad(reports.earlyEnd().or(() -> machine.failure().map(StopReason::cutShort)));
         DroneKeeper keeper = keep(machine, inbox);
         try (keeper) {
           if (pair.isPresent()) {
@@ -221,6 +222,7 @@ public final class Leader {
         }
       } catch (RuntimeException e) {
         reports.fail(e);
+        endPairedLoad(reports.earlyEnd());
         // Not journaled, since ending the load is always safe.
         machine.release(now()).forEach(outbox::send);
         verify(() -> true);
@@ -320,12 +322,8 @@ public final class Leader {
     }
   }
 
-  private void endPairedLoad() {
-    pair.ifPresent(
-        side -> {
-          reports.earlyEnd().ifPresent(side::ending);
-          side.loadEnded();
-        });
+  private void endPairedLoad(Optional<StopReason> early) {
+    pair.ifPresent(side -> side.loadEnded(early));
   }
 
   private LeaderSettings leaderSettings(Message.Invitation invitation) {
@@ -494,6 +492,7 @@ public final class Leader {
     } else if (!reports.isEnding() && running.results().cutShortIfIdle()) {
       // No StopReason, since no iteration is lost: the rules for a complete run still apply.
       pending.addAll(running.machine().order(Message.Order.FINISH, "all users have left", now()));
+      pair.ifPresent(side -> side.ending(StopReason.stopped("all users have left")));
     }
     if (running.isOverdue(now())) {
       // Also applies if an earlier stop had no effect.

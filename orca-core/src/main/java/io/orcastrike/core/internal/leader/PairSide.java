@@ -7,6 +7,7 @@ import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.FaultWording;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -115,20 +116,27 @@ public final class PairSide {
 
   /** Notes that this run ends early, or will have no load. */
   void ending(StopReason reason) {
-    if (isOld() && !own.isEnding) {
-      own.isEnding = true;
-      LOG.warn(
-          "the old build's run has ended, so the pair cannot be compared: {}",
-          FaultWording.ALONE.sentence(reason.fault()).text());
-    } else if (!other.isEnding) {
+    if (!isOld() && !other.isEnding) {
       Fault cause = new Fault.Stopped("the new build's run ended early");
       forward(new StopReason(Verdict.INTERRUPTED, cause, reason.interrupts()));
+    } else if (isOld() && !own.isEnding) {
+      own.isEnding = true;
+      LOG.warn(
+          "the old build's run has ended early: {}",
+          FaultWording.ALONE.sentence(reason.fault()).text());
     }
   }
 
-  /** Notes that this run's load has ended, or will never start. */
-  void loadEnded() {
-    own.loadEnded.countDown();
+  /**
+   * Notes that this run's load has ended, or will never start. Only the first call counts.
+   *
+   * @param early why it ended early, if it did
+   */
+  void loadEnded(Optional<StopReason> early) {
+    if (own.loadEnded.getCount() > 0) {
+      early.ifPresent(this::ending);
+      own.loadEnded.countDown();
+    }
   }
 
   /** Waits until the other run's load has ended too. */

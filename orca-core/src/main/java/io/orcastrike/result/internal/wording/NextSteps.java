@@ -15,10 +15,8 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Words the next step for the tool that started a run: as a complete command, or as Java. */
@@ -166,7 +164,7 @@ public record NextSteps(RunInfo info) {
     return step(
         "if the service runs on Java, %slet Orca watch its threads"
             .formatted(isLocal ? "" : "open its JMX port %s and ".formatted(JMX_PORT)),
-        runCommand(option("jvm", jvm))
+        again(launch().runWithoutBaseline(), option("jvm", jvm)) // a pair refuses a probe
             .or(
                 () ->
                     java(
@@ -219,37 +217,21 @@ public record NextSteps(RunInfo info) {
 
   /** Returns the step that makes a baseline accept the run. */
   public List<Line> accept(String advice) {
-    return accept(advice, "", "Baseline.in(…)");
+    return accept(advice, "Baseline.in(…)");
   }
 
-  /**
-   * Returns the step that accepts the new build of a pair. The run's own command lacks the old
-   * build, since other steps add a probe to it, which a pair refuses.
-   *
-   * @param against the parameters that select the old build, masked
-   */
-  public List<Line> acceptPair(String advice, Map<String, String> against) {
-    String options =
-        against.entrySet().stream()
-            .map(
-                it ->
-                    hasProperties()
-                        ? option("against." + it.getKey(), it.getValue())
-                        : option("against", it.getKey() + "=" + it.getValue()))
-            .collect(Collectors.joining());
-    return accept(advice, options, "OldBuild.at(…)");
+  /** Returns the step that accepts the new build of a pair. */
+  public List<Line> acceptPair(String advice) {
+    return accept(advice, "OldBuild.at(…)");
   }
 
-  private List<Line> accept(String advice, String options, String reference) {
+  private List<Line> accept(String advice, String reference) {
     String property = "-Dorca.baselineAccept=true";
-    String flag = hasProperties() ? " " + Commands.quote(property) : " --baseline-accept";
     return step(
         advice,
         switch (launch().tool()) {
-          case COMMAND_LINE, MAVEN, GRADLE ->
-              Launch.isMasked(launch().run() + options)
-                  ? Optional.of(ownCommand(flag))
-                  : runCommand(options + flag);
+          case COMMAND_LINE -> runCommand(" --baseline-accept");
+          case MAVEN, GRADLE -> runCommand(" " + Commands.quote(property));
           case JUNIT, JUNIT_ANNOTATION -> Optional.of(Line.quote(property));
           case LIBRARY -> Optional.of(Line.quote(reference + ".accepting()"));
         });
@@ -304,8 +286,11 @@ public record NextSteps(RunInfo info) {
   }
 
   private Optional<Line> runCommand(String options) {
-    return sameCommand(
-        launch().run(), Launch.isMasked(launch().run()) ? options : scale() + options);
+    return again(launch().run(), options);
+  }
+
+  private Optional<Line> again(String run, String options) {
+    return sameCommand(run, Launch.isMasked(run) ? options : scale() + options);
   }
 
   private String scale() {
@@ -314,7 +299,8 @@ public record NextSteps(RunInfo info) {
 
   /** If the run's command held a secret, only the options to add to it can be shown. */
   private Optional<Line> sameCommand(String run, String options) {
-    String changes = run.equals(launch().run()) ? options : options + " and no baseline";
+    String changes =
+        run.equals(launch().run()) ? options : options + " and no baseline or old build";
     return Launch.isMasked(run)
         ? Optional.of(changes).filter(it -> !it.isEmpty()).map(NextSteps::ownCommand)
         : command(run, options);

@@ -57,10 +57,10 @@ public final class BaselineOptions {
         .forEach((name, value) -> against.put(name, value.text()));
   }
 
-  /** Returns these options as flags, except those that an answer adds where they apply. */
+  /** Returns these options as flags, except the one that should be given only once. */
   public String flags() {
     return folder == null && against.isEmpty()
         ? ""
-        : Flags.of(this, new BaselineOptions(), "--baseline-accept", "--against");
+        : Flags.of(this, new BaselineOptions(), "--baseline-accept");
   }
 }

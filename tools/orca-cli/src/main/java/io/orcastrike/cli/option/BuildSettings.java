@@ -154,7 +154,7 @@ public final class BuildSettings {
   }
 
   private static boolean isOfBaseline(String name) {
-    return name.toLowerCase(Locale.ROOT).startsWith("orca.baseline");
+    return name.toLowerCase(Locale.ROOT).startsWith("orca.baseline") || name.startsWith(AGAINST);
   }
 
   private static boolean isOfCheck(String name) {
@@ -165,7 +165,6 @@ public final class BuildSettings {
   private String repeated(Predicate<String> selected) {
     return given.keySet().stream()
         .filter(name -> isKnown(name) && ParameterNames.find(name, NOT_REPEATED).isEmpty())
-        .filter(name -> !name.toLowerCase(Locale.ROOT).startsWith("orca.against"))
         .filter(selected)
         .map(name -> " " + Commands.quote("-D" + name + "=" + shown(name)))
         .collect(joining());
@@ -181,7 +180,7 @@ public final class BuildSettings {
             || (kind.contains("URL") && !Addresses.shown(value).equals(value));
     return mayHoldSecret && !value.isEmpty()
         ? "***"
-        : SecretNames.masked(name.replaceFirst("^orca\\.param\\.", ""), value);
+        : SecretNames.masked(name.replaceFirst("^orca\\.(param|against)\\.", ""), value);
   }
 
   private static Map<String, String> decode(String lines) {

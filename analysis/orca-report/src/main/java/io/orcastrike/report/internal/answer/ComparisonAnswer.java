@@ -9,6 +9,7 @@ import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Validity;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.FaultWording;
 import io.orcastrike.result.internal.wording.NextSteps;
@@ -162,10 +163,10 @@ public final class ComparisonAnswer {
 
   private List<String> tested(StyledAnswer run) {
     List<String> lines = new ArrayList<>(run.tested());
-    if (isPair()) {
+    if (isPair() && before.validity() != Validity.NO_LOAD) {
       List<String> targets = Texts.few(before.info().targets());
-      String where = targets.isEmpty() ? "" : " on " + String.join(", ", targets);
-      lines.add("and the old build%s, at the same time".formatted(where));
+      lines.add(
+          "beside the old build" + (targets.isEmpty() ? "" : " on " + String.join(", ", targets)));
     }
     if (!before.info().load().equals(after.info().load())) {
       Texts.few(before.info().load())
@@ -194,6 +195,11 @@ public final class ComparisonAnswer {
           .forEach(texts::add);
     }
     texts.addAll(run.allWarnings());
+    if (isPair()) {
+      before.faults(Fault.Message.class).stream()
+          .filter(it -> it.topic() == Fault.Topic.TEST && !after.faults().contains(it))
+          .forEach(it -> texts.add("in the old build's run, " + it.text()));
+    }
     return List.copyOf(texts);
   }
 

@@ -14,9 +14,7 @@ import io.orcastrike.result.RunOutcome.BaselineVerdict;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.NextSteps;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -91,16 +89,19 @@ public record ConclusionAnswer(Conclusion run) {
 
   private List<Line> fixOrAcceptPair(BaselineResult result) {
     Comparison changes = result.comparison().orElseThrow();
-    Map<String, String> against =
-        new TreeMap<>(result.reference().orElseThrow().info().parameters());
-    against.keySet().retainAll(changes.against());
-    return new NextSteps(run.report().info())
-        .acceptPair(
-            changes.outcome() == Outcome.WORSE
-                ? "undo the change or, if it is intended, accept it"
-                : "solve the problem above, and run the pair again. Only if your change rules out"
-                    + " a comparison, accept it",
-            against);
+    NextSteps steps = new NextSteps(run.report().info());
+    if (changes.outcome() == Outcome.WORSE) {
+      return steps.acceptPair("undo the change or, if it is intended, accept it");
+    }
+    boolean isSetUpWrongly =
+        changes.typicalTimes().isEmpty()
+            && ComparisonHeadline.hasVerdict(result.reference().orElseThrow());
+    return isSetUpWrongly
+        ? NextSteps.say(
+            "give each build its own host or port, and keep its client out of static fields")
+        : steps.acceptPair(
+            "solve the problem above, and run the pair again. Only if your change rules out a"
+                + " comparison, accept it");
   }
 
   private List<Line> fixOrAccept(BaselineResult result, StyledAnswer answer) {

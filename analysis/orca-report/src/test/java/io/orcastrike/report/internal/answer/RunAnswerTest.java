@@ -324,7 +324,7 @@ class RunAnswerTest {
       value = {
         "COMMAND_LINE | orca run A | ` --baseline b` | orca run A --scale 2",
         "COMMAND_LINE | orca run *** | ` --baseline b` | (your command, with --scale 2 and no"
-            + " baseline)",
+            + " baseline or old build)",
         "COMMAND_LINE | orca run *** | `` | (your command, with --scale 2)",
         "MAVEN | mvn -o | ` -Dorca.baseline=b` | mvn -o -Dorca.scale=2"
       })

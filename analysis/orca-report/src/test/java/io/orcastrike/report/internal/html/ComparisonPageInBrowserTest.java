@@ -10,7 +10,10 @@ import io.orcastrike.report.compare.Comparisons;
 import io.orcastrike.report.compare.RunComparer;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,8 +61,12 @@ class ComparisonPageInBrowserTest {
   @Test
   void drawsBothBuildsOfAPairInTheSameCharts() throws Exception {
     Path page = folder.resolve("pair.html");
-    Comparison pair = RunComparer.pair(REPORT, SLOWER, Set.of("url"), CompareSettings.DEFAULT);
-    ReportPage.of(SLOWER).against(REPORT, pair).writeTo(page);
+    RunReport old =
+        RunReportData.toBuilder(REPORT)
+            .info(RunInfoData.toBuilder(REPORT.info()).targets(List.of("http://old")).build())
+            .build();
+    Comparison pair = RunComparer.pair(old, SLOWER, Set.of("url"), CompareSettings.DEFAULT);
+    ReportPage.of(SLOWER).against(old, pair).writeTo(page);
     browser.open(page);
     browser.await("document.querySelector('#chart-curve canvas')");
 
