@@ -125,7 +125,7 @@ final class PairedRatio {
       spans.forEach(all::add);
       List<Bucket> buckets = all.build().buckets();
       return new LogTimes(
-          buckets.stream().mapToDouble(it -> Math.log(Math.max(1, it.upTo()))).toArray(),
+          buckets.stream().mapToDouble(it -> Math.log(Math.max(1, (double) it.upTo()))).toArray(),
           buckets.stream().mapToLong(Bucket::count).toArray(),
           all.count());
     }
