@@ -47,6 +47,12 @@ public enum Verdict {
     return exitCode;
   }
 
+  /** Tells whether this is {@link #PASSED} or {@link #FAILED}, which speak of the service. */
+  @Experimental
+  public boolean judgesService() {
+    return this == PASSED || this == FAILED;
+  }
+
   /** Tells whether a run with this verdict ran to its end, or until a threshold aborted it. */
   @Experimental
   public boolean reachedEnd() {

@@ -69,7 +69,7 @@ public final class OldBuild {
     boolean isAccepted = accepts && report.verdict() == Verdict.PASSED;
     Optional<Comparison> comparison =
         Optional.of(report)
-            .filter(it -> it.verdict() == Verdict.PASSED || it.verdict() == Verdict.FAILED)
+            .filter(it -> it.verdict().judgesService())
             .map(it -> RunComparer.pair(old, it, parameters.keySet(), settings))
             .map(it -> isAccepted ? RunComparer.accepted(it) : it);
     return Conclusion.of(report, deliveries)

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Named;
@@ -93,5 +94,13 @@ class ResultFileFormatsTest {
   void limitsPageSizeForLargeRun() {
     String page = ReportPage.of(SampleReports.big()).html();
     assertThat(page.getBytes(StandardCharsets.UTF_8)).hasSizeLessThan(1_500_000);
+  }
+
+  @Test
+  void limitsPageSizeForLargePair() {
+    RunReport big = SampleReports.big();
+    Conclusion pair = OldBuild.at(Map.of("url", "old")).compare(big, big, Deliveries.NONE);
+    assertThat(ReportPage.of(pair).html().getBytes(StandardCharsets.UTF_8))
+        .hasSizeLessThan(2_500_000);
   }
 }

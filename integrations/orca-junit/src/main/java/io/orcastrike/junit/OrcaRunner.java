@@ -130,10 +130,9 @@ public final class OrcaRunner {
   private RunReport run(Orca.Builder asked, Verdict expected, Map<String, String> against)
       throws InterruptedException {
     Optional<Baseline> baseline = settings.baseline().filter(_ -> expected == Verdict.PASSED);
-    Optional<OldBuild> old = settings.oldBuild(against).filter(_ -> expected == Verdict.PASSED);
-    if (settings.accepts()
-        && settings.baseline().isEmpty()
-        && settings.oldBuild(against).isEmpty()) {
+    Optional<OldBuild> given = settings.oldBuild(against);
+    Optional<OldBuild> old = given.filter(_ -> expected == Verdict.PASSED);
+    if (settings.accepts() && settings.baseline().isEmpty() && given.isEmpty()) {
       warn("orca.baselineAccept applies only with orca.baseline, orca.against.NAME or runAgainst");
     }
     Orca.Builder run = configure(asked);

@@ -117,8 +117,7 @@ record ComparedRuns(
 
   /** Returns the reasons to doubt a run's results. */
   private static Stream<String> validityProblems(RunReport run) {
-    Verdict verdict = run.verdict();
-    if (verdict != Verdict.PASSED && verdict != Verdict.FAILED) {
+    if (!run.verdict().judgesService()) {
       return Stream.of(ComparisonWording.noVerdict(run));
     }
     return run.hasAllData() ? Stream.of() : Stream.of(ComparisonWording.incomplete(run));

@@ -8,7 +8,6 @@ import io.orcastrike.report.compare.TypicalTime.Ratio;
 import io.orcastrike.report.internal.format.Subjects;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
-import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.Texts;
 import java.time.Duration;
 import java.util.List;
@@ -32,7 +31,7 @@ record PairedRuns(RunReport old, RunReport current) {
 
   /** Returns the reasons that rule out any comparison. */
   List<String> mismatches() {
-    if (old.verdict() != Verdict.PASSED && old.verdict() != Verdict.FAILED) {
+    if (!old.verdict().judgesService()) {
       String why = old.reasons().isEmpty() ? "" : ": " + old.reasons().getFirst();
       return List.of("the old build's run was " + Formats.words(old.verdict()) + why);
     }

@@ -3,7 +3,6 @@ package io.orcastrike.benchmarks.costs;
 import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Rate.perSecond;
-import static java.time.Duration.ofSeconds;
 import static java.util.Objects.requireNonNull;
 
 import io.orcastrike.api.DroneContext;
@@ -23,8 +22,8 @@ public final class PairTest implements LoadTest {
 
   @Override
   public Plan plan(Parameters parameters) {
-    Duration warmUp = parameters.duration("warmUp", ofSeconds(60));
-    Duration length = warmUp.plus(parameters.duration("duration", ofSeconds(120)));
+    Duration warmUp = parameters.duration("warmUp", Duration.ofMinutes(1));
+    Duration length = warmUp.plus(parameters.duration("duration", Duration.ofMinutes(2)));
     return Plan.named("store")
         .load("arrivals", arrivalRate(perSecond(2.5)).hold(length).warmUp(warmUp))
         .scenario("arrival", it -> visit(it, Duration.ZERO))

@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
  * One of the two runs of a pair, as its leader sees it. Both loads start at the same time, and
  * neither run verifies or tears down while the other still has load.
  *
- * <p>Whatever ends the new build's run early ends the old build's too. The reverse does not hold: a
- * broken old build must not keep the new one from being judged by its thresholds.
+ * <p>If the new build's leader ends its run early, the old build's ends too. The reverse does not
+ * hold: a broken old build must not keep the new one from being judged by its thresholds.
  *
  * <p>Used by its leader's thread, unless a method says otherwise.
  */

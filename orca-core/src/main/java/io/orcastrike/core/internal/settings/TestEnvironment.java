@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
  * <p>Immutable.
  */
 public final class TestEnvironment implements Function<String, Optional<String>> {
-  private static final String PARAMETER = "ORCA_PARAM_";
+
   private static final String SECRET = "ORCA_SECRET_";
   private static final String FOLDER = "ORCA_SECRETS_FOLDER";
 
@@ -42,15 +42,11 @@ public final class TestEnvironment implements Function<String, Optional<String>>
   }
 
   /**
-   * Returns the parameters, each under one spelling of its name.
+   * Returns the parameters with a prefix such as {@code ORCA_PARAM_}, each under one spelling of
+   * its name.
    *
    * @throws ParameterException if two variables set one parameter to different values
    */
-  public Map<String, String> parameters() {
-    return parameters(PARAMETER);
-  }
-
-  /** Like {@link #parameters()}, for the variables with another prefix. */
   public Map<String, String> parameters(String prefix) {
     Map<String, String> parameters = new TreeMap<>();
     named(prefix)

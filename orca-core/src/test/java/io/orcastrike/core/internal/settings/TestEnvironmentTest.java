@@ -77,7 +77,9 @@ class TestEnvironmentTest {
 
   @Test
   void readsParameters() {
-    assertThat(new TestEnvironment(Map.of("ORCA_PARAM_rate", "5", "RATE", "6")).parameters())
+    assertThat(
+            new TestEnvironment(Map.of("ORCA_PARAM_rate", "5", "RATE", "6"))
+                .parameters("ORCA_PARAM_"))
         .isEqualTo(Map.of("rate", "5"));
   }
 
@@ -135,11 +137,13 @@ class TestEnvironmentTest {
 
   @Test
   void acceptsTwoSpellingsOfAParameterOnlyIfTheyAgree() {
-    assertThat(new TestEnvironment(Map.of("ORCA_PARAM_db", "x", "ORCA_PARAM_DB", "x")).parameters())
+    assertThat(
+            new TestEnvironment(Map.of("ORCA_PARAM_db", "x", "ORCA_PARAM_DB", "x"))
+                .parameters("ORCA_PARAM_"))
         .isEqualTo(Map.of("db", "x"));
     TestEnvironment environment =
         new TestEnvironment(Map.of("ORCA_PARAM_db", "s3cret", "ORCA_PARAM_DB", ""));
-    assertThatThrownBy(environment::parameters)
+    assertThatThrownBy(() -> environment.parameters("ORCA_PARAM_"))
         .isInstanceOf(ParameterException.class)
         .hasMessageContaining("ORCA_PARAM_DB and ORCA_PARAM_db")
         .hasMessageNotContaining("s3cret");

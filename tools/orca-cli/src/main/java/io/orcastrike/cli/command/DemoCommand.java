@@ -140,7 +140,7 @@ public final class DemoCommand implements Callable<Integer> {
 
   /** Suggests the next demo, unless this run went wrong and the answer must explain why. */
   private void guide(RunReport report, TextSummary summary, Next next) {
-    if (report.verdict() == Verdict.PASSED || report.verdict() == Verdict.FAILED) {
+    if (report.verdict().judgesService()) {
       summary.nextStep(next.advice(), next.command());
     } else if (report.verdict() == Verdict.INVALID
         && rate == null

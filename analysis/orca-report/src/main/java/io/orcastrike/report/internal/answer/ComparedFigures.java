@@ -7,7 +7,6 @@ import io.orcastrike.report.compare.Comparison.Change;
 import io.orcastrike.report.compare.Comparison.Difference;
 import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.compare.TypicalTime;
-import io.orcastrike.report.compare.TypicalTime.Rating;
 import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.report.internal.table.Cell;
 import io.orcastrike.report.internal.table.Column;
@@ -71,9 +70,7 @@ public final class ComparedFigures {
   /** Returns the tables that an answer begins with. A pair's typical times stand for its p95s. */
   List<Figures<?>> brief(boolean withAllowance) {
     List<Figures<?>> tables = new ArrayList<>();
-    if (!comparison.typicalTimes().isEmpty()) {
-      tables.add(typical().table(MAX_ROWS));
-    }
+    typical().table(MAX_ROWS).ifPresent(tables::add);
     List<ComparedFigure> rows = comparison.isPair() ? changedBeyondTypical() : deciding();
     if (!comparison.isPair() || !rows.isEmpty()) {
       tables.add(figures(rows, MAX_ROWS, withAllowance));
@@ -85,7 +82,7 @@ public final class ComparedFigures {
   private List<ComparedFigure> changedBeyondTypical() {
     Set<Selector> shown =
         comparison.typicalTimes().stream()
-            .filter(it -> it.rating() == Rating.SLOWER || it.rating() == Rating.FASTER)
+            .filter(TypicalFigures::isClear)
             .map(TypicalTime::key)
             .collect(Collectors.toSet());
     return changed(it -> it.kind() != Change.Kind.LATENCY || !shown.contains(it.key()));

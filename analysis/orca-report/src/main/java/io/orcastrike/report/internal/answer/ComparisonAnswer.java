@@ -213,7 +213,7 @@ public final class ComparisonAnswer {
 
   /** Returns the step that the comparison calls for; empty if the later run's own step applies. */
   private Optional<List<Line>> next() {
-    if (comparison.accepted() || !ComparisonHeadline.hasVerdict(after)) {
+    if (comparison.accepted() || !after.verdict().judgesService()) {
       return Optional.empty();
     }
     if (endsElsewhere()) {

@@ -155,7 +155,7 @@ record ComparisonHeadline(
                     : "the old build's run was " + Formats.words(before.verdict()));
   }
 
-  static boolean hasVerdict(RunReport run) {
-    return run.verdict() == Verdict.PASSED || run.verdict() == Verdict.FAILED;
+  private static boolean hasVerdict(RunReport run) {
+    return run.verdict().judgesService();
   }
 }

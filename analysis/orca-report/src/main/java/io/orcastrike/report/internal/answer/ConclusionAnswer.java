@@ -95,7 +95,7 @@ public record ConclusionAnswer(Conclusion run) {
     }
     boolean isSetUpWrongly =
         changes.typicalTimes().isEmpty()
-            && ComparisonHeadline.hasVerdict(result.reference().orElseThrow());
+            && result.reference().orElseThrow().verdict().judgesService();
     return isSetUpWrongly
         ? NextSteps.say(
             "give each build its own host or port, and keep its client out of static fields")

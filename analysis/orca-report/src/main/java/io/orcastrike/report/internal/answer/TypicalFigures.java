@@ -37,7 +37,7 @@ public final class TypicalFigures {
     return isClear(time) ? Math.abs(Math.log(ratio.typical())) : ratio.high();
   }
 
-  private static boolean isClear(TypicalTime time) {
+  static boolean isClear(TypicalTime time) {
     return time.rating() == Rating.SLOWER || time.rating() == Rating.FASTER;
   }
 
@@ -139,8 +139,11 @@ public final class TypicalFigures {
     return signed(ratio.low()) + " to " + signed(ratio.high());
   }
 
-  /** Returns the table of the most telling requests. */
-  public Figures<?> table(int max) {
+  /** Returns the table of the most telling requests, if there are any. */
+  public Optional<Figures<?>> table(int max) {
+    if (times.isEmpty()) {
+      return Optional.empty();
+    }
     Table<TypicalTime> table =
         Table.of(times.stream().limit(max).toList())
             .name("typical time", this::name)
@@ -154,12 +157,13 @@ public final class TypicalFigures {
                 row -> figure(row.ratio().map(Ratio::typical), TypicalFigures::signed))
             .text("interval", row -> row.ratio().map(TypicalFigures::interval).orElse(Formats.NONE))
             .text("result", TypicalFigures::result);
-    return new Figures<>(
-        "typical times",
-        table,
-        row -> Optional.of(StatusStyle.BAD).filter(_ -> row.rating() == Rating.SLOWER),
-        times.size() > max ? Formats.plural(times.size() - max, "more request") : "",
-        false);
+    return Optional.of(
+        new Figures<>(
+            "typical times",
+            table,
+            row -> Optional.of(StatusStyle.BAD).filter(_ -> row.rating() == Rating.SLOWER),
+            times.size() > max ? Formats.plural(times.size() - max, "more request") : "",
+            false));
   }
 
   private static Cell figure(Optional<Double> value, DoubleFunction<String> format) {

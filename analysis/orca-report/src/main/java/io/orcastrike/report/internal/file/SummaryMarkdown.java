@@ -77,9 +77,12 @@ public final class SummaryMarkdown {
 
   private static String details(ComparisonAnswer answer) {
     StringBuilder details = new StringBuilder();
-    if (!answer.figures().typical().rows().isEmpty()) {
-      details.append(MarkdownTables.figures(answer.figures().typical().table(MAX_FIGURES)));
-    }
+    answer
+        .figures()
+        .typical()
+        .table(MAX_FIGURES)
+        .map(MarkdownTables::figures)
+        .ifPresent(details::append);
     details.append(MarkdownTables.figures(answer.figures().all(MAX_FIGURES)));
     addParagraph(details, answer.notes());
     return folded("The comparison in detail", details.toString());

@@ -58,9 +58,11 @@ final class ComparisonSection {
   static void writeDetails(HtmlWriter html, ComparisonAnswer comparison) {
     html.section("comparison", "Comparison");
     comparison.notes().forEach(note -> html.element("p", note, "class", "quiet", "dir", "auto"));
-    if (!comparison.figures().typical().rows().isEmpty()) {
-      AnswerSection.write(html, "all", comparison.figures().typical().table(MAX_ROWS));
-    }
+    comparison
+        .figures()
+        .typical()
+        .table(MAX_ROWS)
+        .ifPresent(table -> AnswerSection.write(html, "all", table));
     AnswerSection.write(html, "all", comparison.figures().all(MAX_ROWS));
     HtmlTable.writeTitled(
         html, "set-up-table", "Setup differences", comparison.figures().setUp(MAX_ROWS));
