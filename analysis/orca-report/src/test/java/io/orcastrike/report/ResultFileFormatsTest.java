@@ -10,11 +10,14 @@ import io.orcastrike.report.internal.html.ReportPage;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.testkit.SampleReports;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -99,8 +102,18 @@ class ResultFileFormatsTest {
   @Test
   void limitsPageSizeForLargePair() {
     RunReport big = SampleReports.big();
-    Conclusion pair = OldBuild.at(Map.of("url", "old")).compare(big, big, Deliveries.NONE);
+    Conclusion pair =
+        OldBuild.at(Map.of("url", "old"))
+            .compare(calling(big, "old"), calling(big, "new"), Deliveries.NONE);
+
+    assertThat(pair.comparison().orElseThrow().typicalTimes()).isNotEmpty();
     assertThat(ReportPage.of(pair).html().getBytes(StandardCharsets.UTF_8))
         .hasSizeLessThan(2_500_000);
+  }
+
+  private static RunReport calling(RunReport run, String target) {
+    return RunReportData.toBuilder(run)
+        .info(RunInfoData.toBuilder(run.info()).targets(List.of(target)).build())
+        .build();
   }
 }

@@ -3,6 +3,7 @@ package io.orcastrike.report.compare;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.report.compare.Comparison.Change;
+import io.orcastrike.report.compare.Comparison.Outcome;
 import io.orcastrike.report.compare.TypicalTime.Rating;
 import io.orcastrike.report.compare.TypicalTime.Ratio;
 import io.orcastrike.report.internal.format.Subjects;
@@ -23,8 +24,11 @@ record PairedRuns(RunReport old, RunReport current) {
   /** The rate of false alarms for two equal builds, over all requests together. */
   private static final double FALSE_ALARMS = 0.01;
 
-  /** The loads of a pair start within a millisecond, unless one missed the agreed time. */
-  private static final Duration MAX_APART = Duration.ofMillis(100);
+  /**
+   * The loads of a pair start within a millisecond, unless one missed the agreed time. The shortest
+   * block lasts a second.
+   */
+  private static final Duration MAX_APART = Duration.ofSeconds(1);
 
   /** An interval that has both 1 and this ratio rules out nothing of interest. */
   private static final double MAX_OPEN = 2;
@@ -55,6 +59,17 @@ record PairedRuns(RunReport old, RunReport current) {
     Duration apart = Duration.between(old.info().startedAt(), current.info().startedAt()).abs();
     return Optional.of("the two loads started %s apart".formatted(Formats.time(apart)))
         .filter(_ -> apart.compareTo(MAX_APART) > 0);
+  }
+
+  /** Says how the old build failed, if errors leave only a part of its run to compare with. */
+  Optional<String> warning(List<Change> changes) {
+    boolean hadMoreErrors =
+        changes.stream()
+            .anyMatch(it -> it.kind() == Change.Kind.ERRORS && it.outcome() == Outcome.BETTER);
+    return old.reasons().stream()
+        .findFirst()
+        .filter(_ -> hadMoreErrors)
+        .map("the old build failed: "::concat);
   }
 
   /** Says why no typical time was judged, if none was. */

@@ -103,7 +103,11 @@ final class RunChanges {
         .costs(costs.changes())
         .unjudged(unjudged())
         .warnings(
-            Stream.of(moved, ComparisonWording.resizedAnswers(scenarios, keys()), costs.warnings())
+            Stream.of(
+                    pair.flatMap(it -> it.warning(detected.changes())).stream().toList(),
+                    moved,
+                    ComparisonWording.resizedAnswers(scenarios, keys()),
+                    costs.warnings())
                 .flatMap(List::stream)
                 .toList())
         .notes(notes(test, testChanges))
@@ -116,7 +120,7 @@ final class RunChanges {
     boolean isSlower =
         (isWorse(/* inSpeed= */ true) || isTypically(Rating.SLOWER))
             && !isSlowerOnBusierMachine()
-            && pair.flatMap(PairedRuns::disturbance).isEmpty();
+            && doubtsOfPair().isEmpty();
     if (isSlower || costs.isWorse() || isWorse(/* inSpeed= */ false)) {
       return Outcome.WORSE;
     }
@@ -186,8 +190,7 @@ final class RunChanges {
     }
     doubts.addAll(runs.doubtsOfRuns());
     if (pair.isPresent()) {
-      pair.get().disturbance().ifPresent(doubts::add);
-      PairedRuns.nothingJudged(typicalTimes).ifPresent(doubts::add);
+      doubts.addAll(doubtsOfPair());
     } else if (detected.changes().isEmpty()) {
       doubts.add(ComparisonWording.NO_SHARED_SCENARIO);
     }
@@ -196,6 +199,14 @@ final class RunChanges {
     doubts.addAll(less.reasons());
     doubts.addAll(costs.doubts());
     return doubts;
+  }
+
+  /** Says why the times and throughput of a pair prove nothing. */
+  private List<String> doubtsOfPair() {
+    return pair.stream()
+        .flatMap(it -> Stream.of(it.disturbance(), PairedRuns.nothingJudged(typicalTimes)))
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   private List<Selector> keys() {

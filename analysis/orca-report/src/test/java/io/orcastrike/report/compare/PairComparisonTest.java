@@ -7,6 +7,8 @@ import static io.orcastrike.report.compare.Comparison.Outcome.WORSE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.report.compare.Comparison.Outcome;
+import io.orcastrike.result.Fault;
+import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.RunInfoData;
@@ -119,6 +121,23 @@ class PairComparisonTest {
     assertThat(pair(run(1).verdict(Verdict.INVALID), run(2)).outcome()).isEqualTo(NOT_COMPARABLE);
   }
 
+  @Test
+  void warnsOfAnOldBuildOnlyIfItFailedWithErrors() {
+    RunReport current = run(2).report();
+    RunReport slow = run(1).breaksThreshold().report();
+    RunReport dying =
+        RunReportData.toBuilder(run(1).breaksThreshold().errors(0.4).report())
+            .faults(List.of(new Fault.Stopped("it died")))
+            .build();
+
+    assertThat(pair(slow, current, CompareSettings.DEFAULT).warnings()).isEmpty();
+    assertThat(pair(dying, current, CompareSettings.DEFAULT).warnings())
+        .singleElement()
+        .asString()
+        .startsWith("the old build failed: ")
+        .contains("it died");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "a, a, NOT_COMPARABLE",
@@ -149,6 +168,32 @@ class PairComparisonTest {
 
     assertThat(brief.outcome()).isEqualTo(NOT_COMPARABLE);
     assertThat(brief.doubts()).containsExactly("no request has enough values from both builds");
+  }
+
+  @Test
+  void blamesNoTimeWithoutEnoughValues() {
+    assertThat(pair(run(1).lasting(3, 1), run(2).lasting(3, 1).slower(50)).outcome())
+        .isEqualTo(NOT_COMPARABLE);
+    assertThat(pair(run(1).lasting(3, 1), run(2).lasting(3, 1).errors(0.9)).outcome())
+        .isEqualTo(WORSE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"150, WORSE", "1000, WORSE", "1001, NOT_COMPARABLE"})
+  void toleratesAStartThatABusyMachineHasDelayed(int millis, Outcome expected) {
+    RunReport slower = run(2).slower(1.5).report();
+    RunInfo late =
+        RunInfoData.toBuilder(slower.info())
+            .startedAt(slower.info().startedAt().plusMillis(millis))
+            .build();
+
+    assertThat(
+            pair(
+                    run(1).report(),
+                    RunReportData.toBuilder(slower).info(late).build(),
+                    CompareSettings.DEFAULT)
+                .outcome())
+        .isEqualTo(expected);
   }
 
   @Test

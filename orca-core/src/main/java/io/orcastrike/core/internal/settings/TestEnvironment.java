@@ -27,7 +27,6 @@ import java.util.regex.Pattern;
  * <p>Immutable.
  */
 public final class TestEnvironment implements Function<String, Optional<String>> {
-
   private static final String SECRET = "ORCA_SECRET_";
   private static final String FOLDER = "ORCA_SECRETS_FOLDER";
 

@@ -121,6 +121,9 @@ final class Runner {
     builder.results(files.store());
     output.sinks.sinks(console, files::folder).forEach(builder::sink);
     output.otlp.builder(console).ifPresent(otlp -> builder.sink(otlp.build()));
+    if (!output.quiet && oldBuild.isPresent()) {
+      console.screen().line("Both builds get the load. The live figures are those of the new one.");
+    }
     Optional<LiveTerminal> live = Optional.empty();
     if (!output.quiet && console.screenCapabilities().terminal()) {
       live = Optional.of(LiveTerminal.open(console.screen(), console.screenCapabilities()));

@@ -11,6 +11,7 @@ import io.orcastrike.report.internal.format.StatusStyle;
 import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunOutcome.BaselineVerdict;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.NextSteps;
 import java.util.List;
@@ -93,9 +94,11 @@ public record ConclusionAnswer(Conclusion run) {
     if (changes.outcome() == Outcome.WORSE) {
       return steps.acceptPair("undo the change or, if it is intended, accept it");
     }
+    RunReport old = result.reference().orElseThrow();
     boolean isSetUpWrongly =
         changes.typicalTimes().isEmpty()
-            && result.reference().orElseThrow().verdict().judgesService();
+            && old.verdict().judgesService()
+            && old.info().plan().equals(run.report().info().plan());
     return isSetUpWrongly
         ? NextSteps.say(
             "give each build its own host or port, and keep its client out of static fields")
