@@ -1,5 +1,8 @@
 package io.orcastrike.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.orcastrike.http.internal.json.Json;
 import io.orcastrike.http.internal.json.ObjectMapping;
 import org.jspecify.annotations.Nullable;
 
@@ -9,12 +12,19 @@ final class BuiltInCodec implements JsonCodec {
 
   @Override
   public String write(Object value) {
-    return mapping().write(value);
+    return new String(mapping().write(value), UTF_8);
   }
 
   @Override
   public <T> @Nullable T read(String json, Class<T> type) {
     return mapping().read(json, type);
+  }
+
+  /** Returns what writes with a codec. The built-in one needs no detour through a string. */
+  static Json.Mapper writerOf(JsonCodec codec) {
+    return codec instanceof BuiltInCodec own
+        ? value -> own.mapping().write(value)
+        : value -> codec.write(value).getBytes(UTF_8);
   }
 
   ObjectMapping mapping() {

@@ -262,7 +262,11 @@ public final class HttpCall {
    *     numbered, as in {@code %1$s}
    */
   public HttpCall json(String template, @Nullable Object... values) {
-    return jsonBody(session.client().templates().fill(template, values, defaults.json()::write));
+    return jsonBody(
+        session
+            .client()
+            .templates()
+            .fill(template, values, BuiltInCodec.writerOf(defaults.json())));
   }
 
   /**
@@ -275,7 +279,7 @@ public final class HttpCall {
   public HttpCall json(Object value) {
     return value instanceof CharSequence text
         ? json(text.toString())
-        : jsonBody(Json.of(value, defaults.json()::write));
+        : jsonBody(Json.of(value, BuiltInCodec.writerOf(defaults.json())));
   }
 
   private HttpCall jsonBody(byte[] json) {

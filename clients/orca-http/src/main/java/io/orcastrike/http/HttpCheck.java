@@ -99,7 +99,7 @@ public interface HttpCheck {
   /** Checks that the body contains the text. */
   static HttpCheck bodyContains(String text) {
     return new BuiltInCheck(
-        "body contains", text, response -> response.text().contains(text), BuiltInCheck::notFound);
+        "body contains", text, response -> response.contains(text), BuiltInCheck::notFound);
   }
 
   /**
@@ -148,7 +148,10 @@ public interface HttpCheck {
         response ->
             response
                 .rawJson(pointer)
-                .filter(found -> Json.isEqual(found, Json.of(expected, response.codec::write)))
+                .filter(
+                    found ->
+                        Json.isEqual(
+                            found, Json.of(expected, BuiltInCodec.writerOf(response.codec))))
                 .isPresent(),
         response -> BuiltInCheck.json(response, pointer));
   }

@@ -53,7 +53,9 @@ record JoinedOptionals(@Nullable ClientIteration iteration) {
   }
 
   void refuseInJson(byte[] json) {
-    if (new String(json, ISO_8859_1).contains(WORD)) {
+    if (iteration != null
+        && iteration.hasGivenOptional()
+        && new String(json, ISO_8859_1).contains(WORD)) {
       // The value is as it was in a text that the test has joined, and escaped in any other.
       refuseIn(new String(json, UTF_8), "JSON body");
       Json.forEachString(json, text -> refuseIn(text, "JSON body"));

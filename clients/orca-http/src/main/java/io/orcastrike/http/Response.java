@@ -1,5 +1,6 @@
 package io.orcastrike.http;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.client.ResponseDetails;
@@ -11,6 +12,7 @@ import io.orcastrike.http.internal.html.BodyCharset;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URLDecoder;
+import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Locale;
 import java.util.NoSuchElementException;
@@ -132,7 +134,11 @@ public final class Response extends JsonText implements ResponseDetails {
    */
   @Override
   public String text() {
-    return readings.of(String.class, () -> BodyCharset.decode(body(), reply.charset()));
+    return readings.of(String.class, () -> BodyCharset.decode(body(), charset()));
+  }
+
+  private Charset charset() {
+    return readings.of(Charset.class, () -> received().charset());
   }
 
   /**
@@ -173,6 +179,19 @@ public final class Response extends JsonText implements ResponseDetails {
    */
   public List<String> matchAll(String expression) {
     return pattern(expression).matcher(text()).results().map(Response::value).toList();
+  }
+
+  /**
+   * Tells whether the {@link #text} contains a part. In UTF-8, the bytes of a character occur only
+   * where that character does, so the body need not be decoded.
+   */
+  boolean contains(String part) {
+    // From the surrogates on, there are also the byte order mark and the mark for invalid bytes.
+    boolean isPlain = part.chars().allMatch(each -> each < Character.MIN_SURROGATE);
+    if (isPlain && charset().equals(UTF_8)) {
+      return new String(body(), ISO_8859_1).contains(new String(part.getBytes(UTF_8), ISO_8859_1));
+    }
+    return text().contains(part);
   }
 
   static Pattern pattern(String expression) {

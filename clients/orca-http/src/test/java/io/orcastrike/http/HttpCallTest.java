@@ -598,6 +598,11 @@ class HttpCallTest {
 
     assertThat(response.text()).isEqualTo(start.replace("\uFEFF", "") + "<p>Grüße, 5 €</p>");
     assertThat(response.page().text("p")).isEqualTo("Grüße, 5 €");
+    for (String part : List.of("ß", "Ã", "\u009f", "â", "\uFEFF", "\uFFFD", "?", "\uD83D", "")) {
+      assertThat(HttpCheck.bodyContains(part).passes(response))
+          .as(part)
+          .isEqualTo(response.text().contains(part));
+    }
   }
 
   @Test

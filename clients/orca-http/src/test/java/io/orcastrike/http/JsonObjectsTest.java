@@ -100,6 +100,13 @@ class JsonObjectsTest {
     assertThat(sent(new Row(Map.of("zip", "10115")))).isEqualTo("{\"zip\":\"10115\"}");
   }
 
+  @Test
+  void sendsTheTextOfARecordUnescaped() throws Exception {
+    assertThat(sent(new Login("Jörg 🐋 \uFB01 \"", "x")))
+        .isEqualTo("{\"name\":\"Jörg 🐋 \uFB01 \\\"\"}");
+    assertThat(sent(new Login("half \uD83D a whale", "x"))).contains("half ", " a whale");
+  }
+
   private String sent(Object value) throws Exception {
     return http.user(it).request().json(value).post("/echo").text();
   }

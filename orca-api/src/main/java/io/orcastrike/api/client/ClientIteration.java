@@ -104,6 +104,9 @@ public interface ClientIteration {
    */
   boolean hasGivenOptional(String text);
 
+  /** Tells whether this iteration was given any optional. If not, no text needs a search. */
+  boolean hasGivenOptional();
+
   /**
    * Reports a request of a client that can resend requests by itself. A {@linkplain Iteration#write
    * write} in progress may be found twice without counting as duplicated if a request with its id

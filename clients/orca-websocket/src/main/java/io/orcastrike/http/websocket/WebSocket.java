@@ -149,7 +149,7 @@ public final class WebSocket implements Conversation<String> {
   public String toJson(Object value) {
     return value instanceof CharSequence text
         ? text.toString()
-        : new String(Json.of(value, codec::write), UTF_8);
+        : new String(Json.of(value, each -> codec.write(each).getBytes(UTF_8)), UTF_8);
   }
 
   /** Returns a message, or a part of one, for reading as JSON. It is checked only when read. */

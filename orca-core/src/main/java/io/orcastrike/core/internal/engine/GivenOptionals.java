@@ -34,6 +34,10 @@ final class GivenOptionals {
         (long) given.get().length() << 32 | Integer.toUnsignedLong(given.get().hashCode());
   }
 
+  synchronized boolean isEmpty() {
+    return count == 0 && !hasEmpty;
+  }
+
   /** Tells whether a text has what {@code toString} returns for one of them. */
   synchronized boolean isAnyIn(String text) {
     for (int at = text.indexOf(PRESENT); at >= 0; at = text.indexOf(PRESENT, at + 1)) {

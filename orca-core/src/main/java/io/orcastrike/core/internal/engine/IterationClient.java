@@ -102,6 +102,11 @@ final class IterationClient implements ClientIteration {
   }
 
   @Override
+  public boolean hasGivenOptional() {
+    return !optionals.isEmpty();
+  }
+
+  @Override
   public void onEnd(Iteration.Action action) {
     endActions.add(action);
   }

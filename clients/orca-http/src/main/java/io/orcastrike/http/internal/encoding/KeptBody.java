@@ -1,9 +1,13 @@
 package io.orcastrike.http.internal.encoding;
 
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ref.WeakReference;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by many threads. Threads that race may each decompress it.
  */
 public final class KeptBody {
+  /** A body that claims to be compressed more than this gets no memory in advance. */
+  private static final long MAX_RATIO = 100;
+
   private final byte[] received;
   private final @Nullable String encoding;
   private final long maxBytes;
@@ -72,12 +79,36 @@ public final class KeptBody {
 
   private byte[] decoded(String from) throws IOException {
     try (InputStream in = ContentDecoder.of(new ByteArrayInputStream(received), from)) {
-      byte[] all = in.readNBytes((int) maxBytes);
-      if (all.length == maxBytes && in.read() >= 0) {
+      byte[] start = new byte[expectedSize(from)];
+      int length = in.readNBytes(start, 0, start.length);
+      byte[] rest = in.readNBytes((int) (maxBytes - length));
+      if (length + rest.length == maxBytes && in.read() >= 0) {
         throw tooLarge(maxBytes, call);
       }
-      return all;
+      return joined(start, length, rest);
     }
+  }
+
+  /** Returns the size that a gzip body states at its end, if that is plausible, and otherwise 0. */
+  private int expectedSize(String from) {
+    if (!from.equalsIgnoreCase("gzip") || received.length < Integer.BYTES) {
+      return 0;
+    }
+    int stated =
+        ByteBuffer.wrap(received).order(LITTLE_ENDIAN).getInt(received.length - Integer.BYTES);
+    return stated > 0 && stated <= Math.min(maxBytes, MAX_RATIO * received.length) ? stated : 0;
+  }
+
+  private static byte[] joined(byte[] start, int length, byte[] rest) {
+    if (length == 0) {
+      return rest;
+    }
+    if (length == start.length && rest.length == 0) {
+      return start;
+    }
+    byte[] all = Arrays.copyOf(start, length + rest.length);
+    System.arraycopy(rest, 0, all, length, rest.length);
+    return all;
   }
 
   public static IOException tooLarge(long maxBytes, String call) {

@@ -13,12 +13,12 @@ sealed interface Jackson permits PrivateJackson, TestJackson {
   Optional<String> objection(Class<?> type);
 
   /**
-   * Returns an object as JSON.
+   * Returns an object as JSON in UTF-8.
    *
    * @throws UnfitException if it has an {@link #objection} to a part of it
    * @throws JsonException if it cannot be written
    */
-  String write(Object value);
+  byte[] write(Object value);
 
   /**
    * Returns the object that a JSON text describes.

@@ -7,10 +7,12 @@ import io.orcastrike.api.Secret;
 import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.shaded.jackson.core.JsonFactory;
+import io.orcastrike.shaded.jackson.core.JsonFactoryBuilder;
 import io.orcastrike.shaded.jackson.core.JsonGenerator;
 import io.orcastrike.shaded.jackson.core.JsonParser;
 import io.orcastrike.shaded.jackson.core.JsonToken;
 import io.orcastrike.shaded.jackson.core.StreamReadFeature;
+import io.orcastrike.shaded.jackson.core.util.JsonRecyclerPools;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,16 +28,24 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and writes JSON as a token stream, without loading a mapper. */
 public final class Json {
+  /** Few threads read or write JSON at the same moment, since that never blocks. */
+  static final int POOLED_BUFFERS = 32;
+
   static final JsonFactory FACTORY =
-      JsonFactory.builder().enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER).build();
+      pooled().enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER).build();
 
   private Json() {}
+
+  /** By default, Jackson keeps buffers for each thread, and so for each user who pauses. */
+  static JsonFactoryBuilder pooled() {
+    return new JsonFactoryBuilder().recyclerPool(JsonRecyclerPools.newBoundedPool(POOLED_BUFFERS));
+  }
 
   /** Writes what is not a map, a collection, a string, a number or a boolean. */
   @FunctionalInterface
   public interface Mapper {
-    /** Returns an object as JSON. */
-    String write(Object value) throws IOException;
+    /** Returns an object as JSON in UTF-8. */
+    byte[] write(Object value) throws IOException;
   }
 
   /**
@@ -110,7 +120,7 @@ public final class Json {
    */
   public static byte[] of(@Nullable Object value, Mapper mapper) {
     if (value != null && !isOfJdk(value) && !(value instanceof Secret || value instanceof Row)) {
-      return mapped(value, "", mapper).getBytes(UTF_8);
+      return mapped(value, "", mapper);
     }
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
     try (JsonGenerator to = FACTORY.createGenerator(bytes)) {
@@ -146,7 +156,7 @@ public final class Json {
         }
         to.writeEndArray();
       }
-      default -> to.writeRawValue(mapped(value, place, mapper));
+      default -> to.writeRawValue(new String(mapped(value, place, mapper), UTF_8));
     }
   }
 
@@ -188,7 +198,7 @@ public final class Json {
     to.writeNumber(number.toString());
   }
 
-  private static String mapped(Object value, String place, Mapper mapper) {
+  private static byte[] mapped(Object value, String place, Mapper mapper) {
     try {
       return mapper.write(value);
     } catch (IOException | RuntimeException e) {

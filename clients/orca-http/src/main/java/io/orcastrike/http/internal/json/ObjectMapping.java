@@ -47,11 +47,11 @@ public final class ObjectMapping {
   private record Place(ClassLoader loader, String root) {}
 
   /**
-   * Returns an object as JSON.
+   * Returns an object as JSON in UTF-8.
    *
    * @throws JsonException if it cannot be written
    */
-  public String write(Object value) {
+  public byte[] write(Object value) {
     return convert(value.getClass(), jackson -> jackson.write(value));
   }
 

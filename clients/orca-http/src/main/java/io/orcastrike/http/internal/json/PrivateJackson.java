@@ -4,6 +4,7 @@ import io.orcastrike.api.Row;
 import io.orcastrike.api.Secret;
 import io.orcastrike.shaded.jackson.core.JsonGenerator;
 import io.orcastrike.shaded.jackson.core.JsonProcessingException;
+import io.orcastrike.shaded.jackson.core.json.JsonWriteFeature;
 import io.orcastrike.shaded.jackson.databind.BeanDescription;
 import io.orcastrike.shaded.jackson.databind.DeserializationFeature;
 import io.orcastrike.shaded.jackson.databind.JavaType;
@@ -41,7 +42,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class PrivateJackson implements Jackson {
   private final ObjectMapper mapper =
-      JsonMapper.builder()
+      JsonMapper.builder(
+              Json.pooled().enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8).build())
           .typeFactory(TypeFactory.defaultInstance().withCache(typeCache()))
           .annotationIntrospector(new TestAnnotations())
           .addModule(new JavaTimeModule())
@@ -80,9 +82,9 @@ final class PrivateJackson implements Jackson {
   }
 
   @Override
-  public String write(Object value) {
+  public byte[] write(Object value) {
     try {
-      return mapper.writeValueAsString(value);
+      return mapper.writeValueAsBytes(value);
     } catch (JsonProcessingException e) {
       throw failed(e);
     }

@@ -39,6 +39,7 @@ final class TestJackson implements Jackson {
 
   private static final String DATES = "datatype.jsr310.JavaTimeModule";
   private static final String OPTIONALS = "datatype.jdk8.Jdk8Module";
+  private static final String POOLS = "core.util.JsonRecyclerPools";
   private static final String KOTLIN = "module.kotlin.KotlinModule";
   private static final Pattern KEY_ANNOTATION = Pattern.compile("Json(Key|Value|Serialize)");
 
@@ -157,10 +158,11 @@ final class TestJackson implements Jackson {
   }
 
   @Override
-  public String write(Object value) {
+  public byte[] write(Object value) {
     Mapper ready = mapper();
     try {
-      return (String) ready.write().invoke(ready.mapper(), value);
+      // Most versions would escape emoji if they wrote bytes.
+      return ((String) ready.write().invoke(ready.mapper(), value)).getBytes(UTF_8);
     } catch (ReflectiveOperationException e) {
       throw failed(e);
     }
@@ -242,6 +244,7 @@ final class TestJackson implements Jackson {
                 type("databind.ser.DefaultSerializerProvider"),
                 type("databind.deser.DefaultDeserializationContext"))
             .newInstance(null, null, context);
+    poolBuffers(call(mapper, "getFactory"));
     call(mapper, "setSerializerFactory", serializers());
     addModules(mapper, "registerModule");
     set(mapper, "SerializationFeature", "WRITE_DATES_AS_TIMESTAMPS", false);
@@ -253,6 +256,23 @@ final class TestJackson implements Jackson {
     Class<?> nodes = type("databind.node.JsonNodeFactory");
     call(mapper, "setNodeFactory", nodes.getConstructor(boolean.class).newInstance(true));
     return mapper;
+  }
+
+  /** Keeps Jackson 2 from holding buffers for each user. Jackson 3 has a pool by default. */
+  private void poolBuffers(Object factory) throws ReflectiveOperationException {
+    if (has(POOLS)) {
+      call(
+          factory,
+          "setRecyclerPool",
+          type(POOLS).getMethod("newBoundedPool", int.class).invoke(null, Json.POOLED_BUFFERS));
+    } else { // before 2.16
+      call(
+          factory,
+          "disable",
+          type("core.JsonFactory$Feature")
+              .getField("USE_THREAD_LOCAL_FOR_BUFFER_RECYCLING")
+              .get(null));
+    }
   }
 
   private Object version3() throws ReflectiveOperationException {

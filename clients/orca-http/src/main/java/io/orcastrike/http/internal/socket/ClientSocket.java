@@ -19,6 +19,15 @@ public interface ClientSocket {
   void write(byte[] bytes, int from, int length) throws IOException;
 
   /**
+   * Writes the start of one array and then up to 128 kB of another, if possible in one system call.
+   */
+  default void write(byte[] head, int headLength, byte[] bytes, int from, int length)
+      throws IOException {
+    write(head, 0, headLength);
+    write(bytes, from, length);
+  }
+
+  /**
    * Tells whether the socket is reusable: no unread data or end of stream has arrived.
    *
    * @param probe whether to ask the operating system instead of using the known state

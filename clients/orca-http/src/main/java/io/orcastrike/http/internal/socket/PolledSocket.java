@@ -96,6 +96,20 @@ public final class PolledSocket implements ClientSocket {
     hasJustWritten = true;
   }
 
+  @Override
+  public void write(byte[] head, int headLength, byte[] bytes, int from, int length)
+      throws IOException {
+    ByteBuffer[] both = {
+      ByteBuffer.wrap(head, 0, headLength), ByteBuffer.wrap(bytes, from, length)
+    };
+    while (both[0].hasRemaining() || both[1].hasRemaining()) {
+      if (channel.write(both) == 0) {
+        await(TO_WRITE);
+      }
+    }
+    hasJustWritten = true;
+  }
+
   /** Relies on the poller, unless it has stopped watching for reads. */
   @Override
   public boolean isQuiet(boolean probe) throws IOException {

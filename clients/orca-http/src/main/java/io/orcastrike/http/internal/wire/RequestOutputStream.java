@@ -8,8 +8,8 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a request with a body. The head goes out with the first piece of the body, unless that is
- * long. Between pieces, it stops if the target has already rejected the request.
+ * Sends a request with a body. The head goes out with the first piece of the body. Between pieces,
+ * it stops if the target has already rejected the request.
  */
 final class RequestOutputStream extends OutputStream {
   private static final int PIECE = 16 * 1024;
@@ -68,12 +68,12 @@ final class RequestOutputStream extends OutputStream {
     int end = from + count;
     for (int at = from; at < end; ) {
       boolean isLong = !isChunked() && end - at > PIECE;
-      if (isLong || room() == 0) {
+      if (!isLong && room() == 0) {
         flush();
       }
       int some = Math.min(isLong ? LONG_PIECE : room(), end - at);
       if (isLong) {
-        send(bytes, at, some);
+        send(to, bytes, at, some);
       } else {
         System.arraycopy(bytes, at, buffer, to, some);
         to += some;
@@ -136,12 +136,12 @@ final class RequestOutputStream extends OutputStream {
 
   private void send() throws IOException {
     if (to > 0) {
-      send(buffer, 0, to);
-      to = 0;
+      send(0, buffer, 0, to);
     }
   }
 
-  private void send(byte[] bytes, int from, int count) throws IOException {
+  /** Sends so many buffered bytes, and then others. The buffer is empty afterwards. */
+  private void send(int buffered, byte[] bytes, int from, int count) throws IOException {
     if (stopped != null) {
       throw stopped;
     }
@@ -150,11 +150,12 @@ final class RequestOutputStream extends OutputStream {
       throw stopped;
     }
     try {
-      exchange.write(bytes, from, count);
+      exchange.write(buffer, buffered, bytes, from, count);
     } catch (IOException e) {
       stopped = e;
       throw e;
     }
+    to = 0;
     begun = true;
   }
 }

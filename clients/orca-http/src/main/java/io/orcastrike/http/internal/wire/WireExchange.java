@@ -72,10 +72,14 @@ final class WireExchange {
     return input.isAtEnd() || parser.status() >= 300;
   }
 
-  /** Writes a part of an array. */
-  void write(byte[] bytes, int from, int count) throws IOException {
+  /** Writes the start of one array, and then a part of another. */
+  void write(byte[] head, int headLength, byte[] bytes, int from, int count) throws IOException {
     connection.dueIn(ExchangePhase.SENDING, System.nanoTime());
-    connection.socket().write(bytes, from, count);
+    if (headLength == 0) {
+      connection.socket().write(bytes, from, count);
+    } else {
+      connection.socket().write(head, headLength, bytes, from, count);
+    }
   }
 
   private WireResponse withoutBody(long begin) throws IOException {
