@@ -20,10 +20,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CallBodyTest {
   @TempDir Path folder;
@@ -123,8 +124,8 @@ class CallBodyTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, true", "64000, true", "64001, false", "1000000, false"})
-  void readsAFileFromTheTestsJarAndKeepsOnlyASmallOne(int size, boolean isKept) throws IOException {
+  @ValueSource(ints = {0, 1, 1_000_000})
+  void keepsAFileFromTheTestsJar(int size) throws IOException {
     byte[] content = new byte[size];
     new Random(size).nextBytes(content);
     Path jar = folder.resolve("test.jar");
@@ -139,7 +140,31 @@ class CallBodyTest {
       assertThat(body.length()).hasValue(size);
       assertThat(written(body)).isEqualTo(content);
       assertThat(written(body)).isEqualTo(content);
-      assertThat(body instanceof CallBody.Bytes).isEqualTo(isKept);
+      assertThat(body).isInstanceOf(CallBody.Bytes.class);
+    }
+  }
+
+  @Test
+  void readsFilesBeyondTheTotalEachTime() throws IOException {
+    byte[] content = new byte[1_000_000];
+    Path jar = folder.resolve("test.jar");
+    try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+      for (int i = 0; i < 65; i++) {
+        out.putNextEntry(new JarEntry(i + ".bin"));
+        out.write(content);
+      }
+    }
+    try (URLClassLoader test = new URLClassLoader(new URL[] {jar.toUri().toURL()}, null)) {
+      BodyFiles files = filesOf(test);
+      List<CallBody> racing =
+          IntStream.range(0, 8).parallel().mapToObj(_ -> files.find(Path.of("0.bin"))).toList();
+      List<CallBody> others =
+          IntStream.range(1, 65).mapToObj(i -> files.find(Path.of(i + ".bin"))).toList();
+
+      assertThat(racing).allSatisfy(each -> assertThat(each).isSameAs(racing.getFirst()));
+      assertThat(others.getFirst()).isInstanceOf(CallBody.Bytes.class);
+      assertThat(others.getLast()).isInstanceOf(CallBody.File.class);
+      assertThat(written(others.getLast())).isEqualTo(content);
     }
   }
 

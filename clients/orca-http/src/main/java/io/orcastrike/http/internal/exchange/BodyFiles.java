@@ -1,7 +1,6 @@
 package io.orcastrike.http.internal.exchange;
 
 import io.orcastrike.api.UsageException;
-import io.orcastrike.http.internal.encoding.BoundedCache;
 import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -12,7 +11,10 @@ import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Finds the files that a test sends: a relative path on the test's class path, and an absolute one
@@ -21,11 +23,18 @@ import java.util.Objects;
  * <p>Safe for use by many threads.
  */
 public final class BodyFiles {
-  /** Larger files of the test are read each time, so that the cache holds at most 64 MB. */
-  private static final int MAX_KEPT_BYTES = 64_000;
+  /**
+   * The most that one client keeps of the test's files; a process may have dozens of clients. Files
+   * that do not fit are read each time.
+   */
+  private static final long MAX_KEPT_BYTES =
+      Math.min(64_000_000, Runtime.getRuntime().maxMemory() / 64);
 
   private final ClassLoader test;
-  private final BoundedCache<Path, CallBody> ofTest = new BoundedCache<>(this::onClassPath);
+  private final AtomicLong room = new AtomicLong(MAX_KEPT_BYTES);
+
+  /** Has at most one entry for each file on the class path. Users who race read it once. */
+  private final Map<Path, CallBody> ofTest = new ConcurrentHashMap<>();
 
   /** Creates a finder for the test that the calling thread prepares. */
   public BodyFiles() {
@@ -40,7 +49,9 @@ public final class BodyFiles {
    * @throws UsageException if it is missing
    */
   public CallBody find(Path file) {
-    return file.isAbsolute() ? onDisk(file) : ofTest.of(file);
+    return file.isAbsolute()
+        ? onDisk(file)
+        : ofTest.computeIfAbsent(file.normalize(), this::onClassPath);
   }
 
   private static CallBody onDisk(Path file) {
@@ -57,19 +68,21 @@ public final class BodyFiles {
   }
 
   private CallBody onClassPath(Path file) {
-    String name = file.normalize().toString().replace(File.separatorChar, '/');
+    String name = file.toString().replace(File.separatorChar, '/');
     URL found = test.getResource(name);
     if (found == null || isFolder(found)) {
       throw new UsageException(
           "body file \"%s\" not found on the test class path; put it in src/main/resources or next to the .java file; if it is there, list it in a //FILES line at the top of the .java file, which sends it to all drones; in setUp, read it with Files instead"
               .formatted(name));
     }
-    try (InputStream in = open(name)) {
-      byte[] start = in.readNBytes(MAX_KEPT_BYTES);
-      long rest = in.transferTo(OutputStream.nullOutputStream());
-      return rest == 0
-          ? new CallBody.Bytes(start)
-          : new CallBody.File(file, start.length + rest, () -> open(name));
+    try (InputStream counted = open(name)) {
+      long size = counted.transferTo(OutputStream.nullOutputStream());
+      if (room.getAndUpdate(left -> size <= left ? left - size : left) < size) {
+        return new CallBody.File(file, size, () -> open(name));
+      }
+      try (InputStream in = open(name)) {
+        return new CallBody.Bytes(in.readAllBytes());
+      }
     } catch (IOException e) {
       throw unreadable(file, e);
     }

@@ -177,7 +177,10 @@ public record TokenMask(
     return FIELD.matcher(start(body)).results().anyMatch(it -> SecretNames.isPassword(it.group()));
   }
 
-  /** Returns the start of a body, or of each part of a form, unless it is a file or a stream. */
+  /**
+   * Returns the start of a body, or of each part of a form, unless it is read from a file or a
+   * stream.
+   */
   private static String start(@Nullable RequestBody body) {
     return switch (body) {
       case CallBody.Bytes(byte[] bytes) ->
