@@ -64,6 +64,9 @@ record CallChecks(
 
   @Override
   public boolean expectsRedirect(Reply reply) {
+    if (accepted.isEmpty() && requirements.isEmpty() && checks.isEmpty()) {
+      return false;
+    }
     return IntStream.range(300, 309)
             .filter(RedirectStep::isRedirect)
             .anyMatch(this::expectsRedirect)
@@ -78,7 +81,12 @@ record CallChecks(
   }
 
   private static boolean hasStatus(List<HttpCheck> all, int status) {
-    return all.stream().anyMatch(each -> BuiltInCheck.statuses(each).contains(status));
+    for (HttpCheck each : all) {
+      if (BuiltInCheck.statuses(each).contains(status)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   @Override

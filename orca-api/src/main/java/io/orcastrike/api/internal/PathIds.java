@@ -27,7 +27,7 @@ public final class PathIds {
   public static String fold(String path) {
     String[] segments = path.split("/", -1);
     for (int i = 0; i < segments.length; i++) {
-      if (EMAIL.matcher(segments[i]).find() || isId(ESCAPE.matcher(segments[i]).replaceAll(""))) {
+      if (isId(segments[i])) {
         segments[i] = PLACEHOLDER;
       }
     }
@@ -35,8 +35,18 @@ public final class PathIds {
   }
 
   private static boolean isId(String segment) {
-    return segment.chars().anyMatch(Character::isDigit)
-        ? !WORD_WITH_DIGIT.matcher(segment).matches()
-        : segment.chars().filter(Character::isUpperCase).count() > MAX_CAPITALS;
+    boolean isEscaped = segment.contains("%");
+    if ((isEscaped || segment.contains("@")) && EMAIL.matcher(segment).find()) {
+      return true;
+    }
+    String word = isEscaped ? ESCAPE.matcher(segment).replaceAll("") : segment;
+    int capitals = 0;
+    for (int i = 0; i < word.length(); i++) {
+      if (Character.isDigit(word.charAt(i))) {
+        return !WORD_WITH_DIGIT.matcher(word).matches();
+      }
+      capitals += Character.isUpperCase(word.charAt(i)) ? 1 : 0;
+    }
+    return capitals > MAX_CAPITALS;
   }
 }

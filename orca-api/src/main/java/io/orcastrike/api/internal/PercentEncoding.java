@@ -36,12 +36,14 @@ public final class PercentEncoding {
    * @param charset the charset to encode them in
    */
   public static String encodeIllegal(String url, Charset charset) {
-    if (url.chars().allMatch(PercentEncoding::isAllowed)) {
-      return url;
+    for (int i = 0; i < url.length(); i++) {
+      if (!isAllowed(url.charAt(i))) {
+        StringBuilder encoded = new StringBuilder(url.length() + 16);
+        appendBytes(encoded, url.getBytes(charset), PercentEncoding::isAllowed);
+        return encoded.toString();
+      }
     }
-    StringBuilder encoded = new StringBuilder(url.length() + 16);
-    appendBytes(encoded, url.getBytes(charset), PercentEncoding::isAllowed);
-    return encoded.toString();
+    return url;
   }
 
   /** Appends a query, encoding only what a request line cannot hold. */

@@ -27,6 +27,8 @@ public final class CookieJar {
   /** The limit for a name and its value together (RFC 6265bis), and for a path. */
   static final int MAX_LENGTH = 4_096;
 
+  private static final int USUAL_LENGTH = 48;
+
   private final InstantSource time;
 
   /** Those with longer paths come first (RFC 6265, 5.4). Never changed, but replaced. */
@@ -116,7 +118,7 @@ public final class CookieJar {
     Origin origin = to.origin();
     String host = Cookie.lower(origin.host());
     String path = RequestAddress.withoutQuery(to.target());
-    StringBuilder header = new StringBuilder();
+    StringBuilder header = new StringBuilder(USUAL_LENGTH * kept.size());
     for (Cookie cookie : kept) {
       if (cookie.isExpired(now) || !cookie.belongsTo(host, path)) {
         continue;

@@ -86,8 +86,8 @@ public record RequestAddress(Origin origin, String target) {
   private static String withoutDots(String path) {
     Deque<String> kept = new ArrayDeque<>();
     String last = "";
-    for (String segment : path.replaceFirst("^/", "").split("/", -1)) {
-      last = segment.replaceAll("(?i)%2e", ".");
+    for (String segment : path.substring(path.startsWith("/") ? 1 : 0).split("/", -1)) {
+      last = segment.replace("%2e", ".").replace("%2E", ".");
       if (last.equals("..")) {
         kept.pollLast();
       } else if (!last.equals(".")) {
@@ -120,7 +120,8 @@ public record RequestAddress(Origin origin, String target) {
 
   /** Returns a path or URL without its query and {@code ;parameters}. */
   public static String plainPath(String target) {
-    return withoutQuery(target).replaceAll(";[^/]*", "");
+    String path = withoutQuery(target);
+    return path.contains(";") ? path.replaceAll(";[^/]*", "") : path;
   }
 
   /**

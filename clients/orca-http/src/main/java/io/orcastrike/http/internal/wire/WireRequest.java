@@ -148,7 +148,11 @@ public final class WireRequest {
   public byte[] head() {
     byte[] bytes = head;
     if (bytes == null) {
-      StringBuilder lines = new StringBuilder(256);
+      int length = method.length() + target.length() + " HTTP/1.1".length() + 5;
+      for (String each : fields) {
+        length += each.length() + 2;
+      }
+      StringBuilder lines = new StringBuilder(length);
       lines.append(method).append(' ').append(target).append(" HTTP/1.1\r\n");
       for (int i = 0; i < fields.size(); i += 2) {
         lines.append(fields.get(i)).append(": ").append(fields.get(i + 1)).append("\r\n");
