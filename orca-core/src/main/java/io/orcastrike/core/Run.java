@@ -37,7 +37,8 @@ public interface Run extends AutoCloseable {
 
   /**
    * Returns the run's status, at most about a second old. It is empty until the load is about to
-   * start. After the run, it is the last status; see the report for the result.
+   * start. After the run, it is the last status; see the report for the result. In a run without
+   * sinks, the first call may wait for up to a second.
    */
   Optional<Progress> progress();
 

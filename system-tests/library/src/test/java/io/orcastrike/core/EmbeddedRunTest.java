@@ -100,6 +100,18 @@ class EmbeddedRunTest {
         .isBetween(later.iterationTotals().started(), report.iterationTotals().started());
   }
 
+  @Tag("machine") // the leader must answer within a second
+  @Test
+  void givesALateFirstReaderTheCurrentProgress() throws Exception {
+    Run unread = running(arrivalRate(perSecond(100)).hold(LONG));
+    Run unreadToItsEnd = running(arrivalRate(perSecond(100)).hold(Duration.ofSeconds(4)));
+    unreadToItsEnd.await();
+
+    assertThat(unread.progress().orElseThrow().elapsed()).isGreaterThan(Duration.ofSeconds(3));
+    assertThat(unreadToItsEnd.progress().orElseThrow().iterationTotals().started())
+        .isGreaterThan(200);
+  }
+
   private static Progress await(Run run, Duration elapsed) throws InterruptedException {
     while (true) {
       if (run.progress().filter(p -> p.elapsed().compareTo(elapsed) >= 0).isPresent()) {

@@ -71,6 +71,7 @@ public final class Leader {
   private final long clockGap;
   private final String process = UUID.randomUUID().toString();
   private final Codec codec = new Codec();
+  private final LatestProgress latest = new LatestProgress();
 
   /** The state machine's effects that have not been performed yet, in order. */
   private final Queue<Effect> pending = new ArrayDeque<>();
@@ -80,7 +81,6 @@ public final class Leader {
 
   private volatile Optional<PairSide> pair = Optional.empty();
   private volatile Runnable waker = () -> {};
-  private volatile Optional<Progress> latest = Optional.empty();
   private volatile RunState state = RunState.WAITING_FOR_DRONES;
   private volatile Optional<String> waitingReason = Optional.empty();
 
@@ -154,7 +154,7 @@ public final class Leader {
 
   /** Returns the latest progress. Thread-safe. */
   public Optional<Progress> progress() {
-    return latest;
+    return latest.read(waker);
   }
 
   /**
@@ -174,6 +174,7 @@ public final class Leader {
       reports.fail(e);
     } finally {
       state = RunState.FINISHING;
+      latest.end();
       endPairedLoad(
           reports.earlyEnd().or(() -> Optional.of(StopReason.crashed("the leader failed"))));
       if (!isTornDown) {
@@ -304,6 +305,9 @@ public final class Leader {
         }
       }
     }
+    if (latest.isOutdated()) {
+      publish(load.orElseThrow().progressOfLoad(runId, now(), reports.isEnding()));
+    }
     if (load.isEmpty()) {
       if (reports.isEnding()) {
         machine.stillPreparing().ifPresent(text -> reports.warn(Fault.Topic.DRONE, text));
@@ -389,7 +393,7 @@ public final class Leader {
   }
 
   private boolean startsIterations() {
-    return latest.stream().allMatch(progress -> progress.state() == Progress.State.RUNNING);
+    return latest.last().stream().allMatch(progress -> progress.state() == Progress.State.RUNNING);
   }
 
   /**
@@ -503,11 +507,14 @@ public final class Leader {
     Disruptor disruptions = disruptor.orElseThrow();
     long toNext = disruptions.nanosToNext();
     disruptions.poll(goesOn && !running.isOver()).filter(_ -> goesOn).ifPresent(control::endLoad);
-    if (clock.nanos() >= progressAt) {
+    if (clock.nanos() >= progressAt || latest.isAwaited()) {
       progressAt = clock.nanos() + Math.min(SECOND, toNext); // the leader sleeps until then
       takeFromProbes(running);
       checkLag(running, inbox);
-      publish(running.progressOfLoad(runId, now(), reports.isEnding()));
+      boolean isQuiet = sinks.isEmpty() && running.startsIterations(now(), reports.isEnding());
+      if (!isQuiet || !latest.trySkip()) {
+        publish(running.progressOfLoad(runId, now(), reports.isEnding()));
+      }
     }
   }
 
@@ -538,7 +545,7 @@ public final class Leader {
   }
 
   private void publish(Progress progress) {
-    latest = Optional.of(progress);
+    latest.set(progress);
     sinks.progressed(progress);
   }
 
@@ -575,7 +582,7 @@ public final class Leader {
   }
 
   private void publishSettling(Optional<Duration> left) {
-    latest.ifPresent(last -> publish(ProgressData.toBuilder(last).settling(left).build()));
+    latest.last().ifPresent(last -> publish(ProgressData.toBuilder(last).settling(left).build()));
   }
 
   /**

@@ -111,6 +111,10 @@ public final class RunSinks {
     intervalRunners.forEach(runner -> runner.missIntervals(cause));
   }
 
+  boolean isEmpty() {
+    return runners.isEmpty();
+  }
+
   void refused(String runId, String drone, String reason) {
     runners.forEach(runner -> runner.refused(runId, drone, reason));
   }

@@ -146,9 +146,13 @@ final class RunningLoad {
     return lag.warning();
   }
 
+  boolean startsIterations(ClockReading now, boolean isStopped) {
+    return isDue(now) && !isStopped && !isOver();
+  }
+
   /** Returns the progress while iterations are running. */
   Progress progressOfLoad(String runId, ClockReading now, boolean isStopped) {
-    if (isDue(now) && !isStopped && !isOver()) {
+    if (startsIterations(now, isStopped)) {
       return progress(runId, now, Progress.State.RUNNING);
     }
     Progress progress = progress(runId, now, Progress.State.FINISHING);
