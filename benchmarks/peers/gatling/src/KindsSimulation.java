@@ -28,7 +28,7 @@ public class KindsSimulation extends Simulation {
 
   public record Order(String customer, String email, String city, List<Item> items) {}
 
-  private static final ObjectMapper MAPPER = new ObjectMapper();
+  static final ObjectMapper MAPPER = new ObjectMapper();
 
   private final Map<String, String> urls = fields("urls.txt");
   private final List<Choice.WithKey> works = new ArrayList<>();
@@ -125,7 +125,7 @@ public class KindsSimulation extends Simulation {
     return Files.readAllLines(Path.of(file)).stream().map(line -> line.split(": ", 2)).collect(toMap(field -> field[0], field -> field[1]));
   }
 
-  private static <T> T call(Callable<T> code) {
+  static <T> T call(Callable<T> code) {
     try {
       return code.call();
     } catch (Exception e) {

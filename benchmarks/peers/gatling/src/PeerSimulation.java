@@ -5,6 +5,7 @@ import io.gatling.javaapi.core.ChainBuilder;
 import io.gatling.javaapi.core.PopulationBuilder;
 import io.gatling.javaapi.core.ScenarioBuilder;
 import io.gatling.javaapi.core.Simulation;
+import io.gatling.javaapi.http.Http;
 import io.gatling.javaapi.http.HttpProtocolBuilder;
 import io.gatling.javaapi.http.HttpRequestActionBuilder;
 import java.time.Duration;
@@ -45,6 +46,7 @@ public class PeerSimulation extends Simulation {
       case "stall" -> List.of(once("all").injectOpen(constantUsersPerSec(RATE).during(LENGTH)));
       case "users-random", "users-tls" -> List.of(thinking(pause(1, 3)));
       case "users-fixed" -> List.of(thinking(pause(2)));
+      case "users-shop" -> List.of(shopping());
       case "ordinary" -> List.of(browsing("all"));
       case "ordinary-names" -> List.of(browsing("request #{randomInt(0,200)}"));
       case "websocket-open" ->
@@ -63,10 +65,30 @@ public class PeerSimulation extends Simulation {
     return scenario("all").forever().on(get("all"));
   }
 
-  private static PopulationBuilder thinking(ChainBuilder pause) {
+  private static Http coldOrWarm() {
     long warmAt = System.nanoTime() + COLD.toNanos();
-    HttpRequestActionBuilder get = http(session -> System.nanoTime() - warmAt < 0 ? "cold" : "warm").get("/");
+    return http(session -> System.nanoTime() - warmAt < 0 ? "cold" : "warm");
+  }
+
+  private static PopulationBuilder thinking(ChainBuilder pause) {
+    HttpRequestActionBuilder get = coldOrWarm().get("/");
     return scenario("all").forever().on(exec(get.check(status().is(200))), pause).injectOpen(rampUsers(CONNECTIONS).during(15));
+  }
+
+  private static PopulationBuilder shopping() {
+    Http request = coldOrWarm();
+    return scenario("all")
+        .exec(request.post("/login").body(StringBody("{\"name\":\"ann\"}")).asJson().check(jmesPath("token").saveAs("token")))
+        .forever().on(
+            request.get("/1k.json").check(bodyBytes().transform(bytes -> KindsSimulation.call(() -> KindsSimulation.MAPPER.readValue(bytes, KindsSimulation.Items.class))).saveAs("page")),
+            pause(5, 15),
+            request.post("/post").header("Authorization", "Bearer #{token}").body(ByteArrayBody(s -> KindsSimulation.call(() ->
+                KindsSimulation.MAPPER.writeValueAsBytes(new KindsSimulation.Order("Ann", "ann@example.com", "Oslo", s.<KindsSimulation.Items>get("page").items()))))).asJson()
+                .check(jmesPath("id").ofInt().is(7)),
+            pause(5, 15),
+            request.get("/page").header("Accept-Encoding", "gzip").check(substring("Signed in as")),
+            pause(5, 15))
+        .injectOpen(rampUsers(CONNECTIONS).during(15));
   }
 
   private static PopulationBuilder browsing(String name) {

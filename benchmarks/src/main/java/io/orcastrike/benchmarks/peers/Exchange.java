@@ -7,7 +7,8 @@ enum Exchange {
   PLAIN("100 bytes, plain HTTP/1.1"),
   TLS("100 bytes over TLS"),
   HANDSHAKE("a full TLS handshake for each request"),
-  H2C("h2c, 10 connections × 10 streams");
+  H2C("h2c, 10 connections × 10 streams"),
+  SHOP("a login, JSON in both directions, and a page");
 
   private final String title;
 
@@ -25,7 +26,7 @@ enum Exchange {
   }
 
   String scheme() {
-    return this == PLAIN || this == H2C ? "http" : "https";
+    return this == TLS || this == HANDSHAKE ? "https" : "http";
   }
 
   boolean http2() {
@@ -36,7 +37,7 @@ enum Exchange {
     return this == H2C ? 10 : 50;
   }
 
-  /** Returns the body of the response, in ASCII. */
+  /** Returns the body of the response, in ASCII. The shop has {@link ShopFiles} instead. */
   String body() {
     return "x".repeat(100);
   }

@@ -24,8 +24,12 @@ record Nginx(ProcessTree tree, Path folder, int port) implements Closeable {
 
   /** Starts one that serves an exchange. */
   static Nginx start(Site site, Exchange exchange) throws IOException, InterruptedException {
-    Files.writeString(site.below("nginx").out().resolve("body"), exchange.body());
     int port = freePorts(1)[0];
+    if (exchange == Exchange.SHOP) {
+      ShopFiles.write(site.out());
+      return start(site, "crowd.conf", port, List.of(Integer.toString(port)));
+    }
+    Files.writeString(site.below("nginx").out().resolve("body"), exchange.body());
     String listen =
         port
             + (exchange.scheme().equals("https") ? " ssl" : "")

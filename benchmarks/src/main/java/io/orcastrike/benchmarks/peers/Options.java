@@ -2,11 +2,11 @@ package io.orcastrike.benchmarks.peers;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * What is to be compared.
@@ -28,7 +28,7 @@ record Options(
       benchmarks/peers/run [OPTIONS] [CASE...]
 
       Cases: highest, constant-1000, constant-5000, stall, start, size, websocket-open, users-random,
-      users-fixed, users-tls, cost-plain, cost-tls, cost-handshake, cost-h2c, work-KIND, ordinary-users,
+      users-fixed, users-shop, users-tls, cost-plain, cost-tls, cost-handshake, cost-h2c, work-KIND, ordinary-users,
       ordinary-names, ordinary-one; all by default. CASE is a regular expression for the start of a name,
       such as users, work-json or 'work-.*100k'.
         --rounds N     ask everybody N times, in turn; by default 1 to 3, as the case needs
@@ -81,7 +81,8 @@ record Options(
                 new InstallSize(),
                 new WebSocketCost(users, warmUp, seconds)));
     chosen.addAll(ThinkingUsers.all(users, warmUp, seconds));
-    Stream.of(Exchange.values()).forEach(one -> chosen.add(new RequestCost(one, warmUp, seconds)));
+    EnumSet.range(Exchange.PLAIN, Exchange.H2C)
+        .forEach(one -> chosen.add(new RequestCost(one, warmUp, seconds)));
     chosen.removeIf(one -> !isChosen.test(one.name()));
     Duration warmUpOfKind = Duration.ofSeconds(warmUp).dividedBy(15);
     chosen.addAll(

@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.BitSet;
+import java.util.regex.Pattern;
 
 /** What nginx logged in a period: the requests, and the connections that they came on. */
 record Served(long requests, int connections) {
@@ -16,7 +17,7 @@ record Served(long requests, int connections) {
    */
   static Served of(BufferedReader log, Exchange exchange, Instant begin, Instant end)
       throws IOException {
-    String expected = expected(exchange);
+    Pattern expected = Pattern.compile(expected(exchange));
     long requests = 0;
     BitSet connections = new BitSet();
     for (String line = log.readLine(); line != null; line = log.readLine()) {
@@ -28,7 +29,7 @@ record Served(long requests, int connections) {
       if (millis >= end.toEpochMilli()) {
         break; // the last line may be incomplete
       }
-      if (!fields[2].equals(expected)) {
+      if (!expected.matcher(fields[2]).matches()) {
         throw new IOException(
             "nginx logged \"%s\", expected \"%s\" (status, protocol, bytes, TLS session; r is resumed)"
                 .formatted(fields[2], expected));
@@ -46,7 +47,7 @@ record Served(long requests, int connections) {
     return "200 %s %s %s"
         .formatted(
             exchange.http2() ? "HTTP/2.0" : "HTTP/1.1",
-            exchange.body().length(),
-            exchange.scheme().equals("https") ? "." : "-");
+            exchange == Exchange.SHOP ? "[0-9]+" : exchange.body().length(),
+            exchange.scheme().equals("https") ? "[.]" : "-");
   }
 }

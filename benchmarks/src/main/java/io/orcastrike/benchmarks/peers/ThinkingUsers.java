@@ -13,14 +13,14 @@ import java.util.Map;
  * What many users cost who think between requests, and what times are reported for them. The target
  * is nginx, which answers in a fraction of a millisecond.
  *
- * @param thinkTime describes the pauses, which take 2 s on average
+ * @param minPause the shortest pause, in seconds
+ * @param maxPause the longest one
  * @param warmUp a JVM's warm-up after the ramp, in seconds
  */
 record ThinkingUsers(
-    String name, String thinkTime, Exchange exchange, int users, int warmUp, int seconds)
+    String name, int minPause, int maxPause, Exchange exchange, int users, int warmUp, int seconds)
     implements Case {
   private static final Duration RAMP = Duration.ofSeconds(15);
-  private static final double THINK_SECONDS = 2;
 
   /** Keeps the measurement clear of the end of the load. */
   private static final int SLACK = 3;
@@ -30,19 +30,20 @@ record ThinkingUsers(
 
   static List<Case> all(int users, int warmUp, int seconds) {
     return List.of(
-        new ThinkingUsers("users-random", "1 to 3 s", Exchange.PLAIN, users, warmUp, seconds),
-        new ThinkingUsers("users-fixed", "2 s", Exchange.PLAIN, users, warmUp, seconds),
+        new ThinkingUsers("users-random", 1, 3, Exchange.PLAIN, users, warmUp, seconds),
+        new ThinkingUsers("users-fixed", 2, 2, Exchange.PLAIN, users, warmUp, seconds),
+        new ThinkingUsers("users-shop", 5, 15, Exchange.SHOP, users, warmUp, seconds),
         // Half as many, since their handshakes must fit the warm-up on one processor.
-        new ThinkingUsers("users-tls", "1 to 3 s", Exchange.TLS, users / 2, warmUp, seconds));
+        new ThinkingUsers("users-tls", 1, 3, Exchange.TLS, users / 2, warmUp, seconds));
   }
 
   @Override
   public String title() {
     return String.format(
         Locale.ROOT,
-        "Thinking users: %,d with a connection each, pauses of %s, %s, on one processor",
+        "Thinking users: %,d with a connection each, pauses of %s s, %s, on one processor",
         users,
-        thinkTime,
+        minPause == maxPause ? minPause : minPause + " to " + maxPause,
         exchange.title());
   }
 
@@ -82,7 +83,8 @@ record ThinkingUsers(
       Instant end = Instant.now();
       patience.untilEnded(SLACK);
       long requests = nginx.stop(exchange, begin, end).requests();
-      double planned = Duration.between(begin, end).toMillis() / 1e3 * users / THINK_SECONDS;
+      double meanPause = (minPause + maxPause) / 2.0;
+      double planned = Duration.between(begin, end).toMillis() / 1e3 * users / meanPause;
       long firstRequests = nginx.stop(exchange, first.begin, first.end).requests();
       Reported reported = peer.reported(work, nginx.port());
       return Map.ofEntries(

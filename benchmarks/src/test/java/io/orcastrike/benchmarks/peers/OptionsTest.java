@@ -23,6 +23,7 @@ class OptionsTest {
             "websocket-open",
             "users-random",
             "users-fixed",
+            "users-shop",
             "users-tls",
             "cost-plain",
             "cost-tls",

@@ -1,13 +1,20 @@
 package io.orcastrike.benchmarks.peers.orca;
 
+import static io.orcastrike.http.HttpCheck.bodyContains;
+import static io.orcastrike.http.HttpCheck.json;
+
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
+import io.orcastrike.benchmarks.peers.orca.OrcaKindsLoad.Items;
+import io.orcastrike.benchmarks.peers.orca.OrcaKindsLoad.Order;
 import io.orcastrike.http.Http;
 import io.orcastrike.http.HttpBuilder;
+import io.orcastrike.http.HttpUser;
 import java.time.Duration;
+import java.util.Map;
 
 /**
  * The work of a peer, with orca-http.
@@ -27,6 +34,7 @@ public final class OrcaHttpLoad implements LoadTest {
           case "ordinary-names" -> it -> browse(it, 200);
           case "users-random", "users-tls" -> it -> getAndThink(it, 1, 3);
           case "users-fixed" -> it -> getAndThink(it, 2, 2);
+          case "users-shop" -> this::shop;
           default -> this::get;
         });
   }
@@ -38,7 +46,7 @@ public final class OrcaHttpLoad implements LoadTest {
     int connections = parameters.integer("connections", 1);
     HttpBuilder builder =
         switch (parameters.text("work")) {
-          case "users-random", "users-fixed", "plain", "ordinary", "ordinary-names" ->
+          case "users-random", "users-fixed", "users-shop", "plain", "ordinary", "ordinary-names" ->
               target.connectionsPerUser(1);
           case "users-tls", "tls" -> target.connectionsPerUser(1).trustAll();
           case "handshake" -> target.connectionsPerUser(1).trustAll().withoutKeepAlive();
@@ -55,6 +63,28 @@ public final class OrcaHttpLoad implements LoadTest {
   private void getAndThink(Iteration iteration, int minSeconds, int maxSeconds) throws Exception {
     get(iteration);
     iteration.pause(Duration.ofSeconds(minSeconds), Duration.ofSeconds(maxSeconds));
+  }
+
+  private void shop(Iteration it) throws Exception {
+    HttpUser user = http.user(it);
+    String token =
+        it.userState(
+            "token",
+            () ->
+                user.request()
+                    .json(Map.of("name", "ann"))
+                    .post("/login")
+                    .json("/token", String.class));
+    Items page = user.get("/1k.json").json(Items.class);
+    it.pause(Duration.ofSeconds(5), Duration.ofSeconds(15));
+    user.request()
+        .header("Authorization", "Bearer " + token)
+        .json(new Order("Ann", "ann@example.com", "Oslo", page.items()))
+        .require(json("/id", 7))
+        .post("/post");
+    it.pause(Duration.ofSeconds(5), Duration.ofSeconds(15));
+    user.request().require(bodyContains("Signed in as")).get("/page");
+    it.pause(Duration.ofSeconds(5), Duration.ofSeconds(15));
   }
 
   private void browse(Iteration iteration, int names) throws Exception {

@@ -35,7 +35,7 @@ final class Works {
       case "h2c" -> users(connections * STREAMS).hold(length);
       case "constant" -> arrivalRate(perSecond(rate)).hold(length).warmUp(cold);
       case "stall" -> arrivalRate(perSecond(rate)).hold(length);
-      case "users-random", "users-fixed", "users-tls" ->
+      case "users-random", "users-fixed", "users-shop", "users-tls" ->
           users(0).rampTo(connections, RAMP).hold(length.minus(RAMP)).warmUp(cold);
       case "websocket-open" -> users(0).rampTo(connections, cold).hold(length.minus(cold));
       case "start" -> iterations(1).users(1);
