@@ -260,7 +260,9 @@ final class TestJackson implements Jackson {
 
   /** Keeps Jackson 2 from holding buffers for each user. Jackson 3 has a pool by default. */
   private void poolBuffers(Object factory) throws ReflectiveOperationException {
-    if (has(POOLS)) {
+    // A newer jar further down the class path may have the pools, although this factory has none.
+    if (Stream.of(factory.getClass().getMethods())
+        .anyMatch(it -> it.getName().equals("setRecyclerPool"))) {
       call(
           factory,
           "setRecyclerPool",
