@@ -2,7 +2,7 @@ package io.orcastrike.core.internal.leader;
 
 import io.orcastrike.result.Progress;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  * <p>Safe for use by many threads.
  */
 final class LatestProgress {
-  private final CompletableFuture<Boolean> caughtUp = new CompletableFuture<>();
+  private final CountDownLatch caughtUp = new CountDownLatch(1);
   private volatile Optional<Progress> latest = Optional.empty();
   private boolean hasReader;
   private boolean isOutdated;
@@ -37,13 +37,13 @@ final class LatestProgress {
     latest = Optional.of(progress);
     isOutdated = false;
     if (hasReader) {
-      caughtUp.complete(true);
+      caughtUp.countDown();
     }
   }
 
   /** Notes that no more updates will come. */
   void end() {
-    caughtUp.complete(false);
+    caughtUp.countDown();
   }
 
   /** Returns the last update, however old. */
@@ -55,7 +55,11 @@ final class LatestProgress {
   Optional<Progress> read(Runnable waker) {
     if (noteReader()) {
       waker.run();
-      caughtUp.completeOnTimeout(false, 1, TimeUnit.SECONDS).join();
+      try {
+        boolean _ = caughtUp.await(1, TimeUnit.SECONDS);
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+      }
     }
     return latest;
   }
