@@ -44,6 +44,8 @@ final class RunSamples {
   private final Distribution lateStarts;
   private final Distribution lateWakeUps;
   private final Map<Selector, Stats> selected = new HashMap<>();
+  private final Map<Optional<String>, Map<String, Stats>> measuredSteps = new HashMap<>();
+  private final Map<Optional<String>, Map<String, Stats>> warmUpSteps = new HashMap<>();
   private final Map<Selector, List<Distribution>> piecesByKey = new HashMap<>();
 
   RunSamples(RunReport report) {
@@ -82,13 +84,26 @@ final class RunSamples {
 
   /** Returns the figures that a threshold would judge. */
   Stats measured(Selector key) {
-    return selected.computeIfAbsent(key, _ -> StatsData.select(report.measured(), key));
+    return selected.computeIfAbsent(key, _ -> select(report.measured(), measuredSteps, key));
+  }
+
+  /** Finds all steps of a scenario at once, since a search for one visits all others. */
+  private static Stats select(
+      Stats run, Map<Optional<String>, Map<String, Stats>> stepsByScenario, Selector key) {
+    if (key.scope() != Selector.Scope.STEP) {
+      return StatsData.select(run, key);
+    }
+    Stats step =
+        stepsByScenario
+            .computeIfAbsent(key.scenario(), name -> StatsData.steps(name.map(run::scenario).orElse(run)))
+            .get(key.step().orElseThrow());
+    return step == null ? StatsData.select(run, key) : step;
   }
 
   /** Returns a figure of the measured load plus that of the warm-up. */
   double total(Selector key, ToDoubleFunction<Stats> figure) {
     return figure.applyAsDouble(measured(key))
-        + figure.applyAsDouble(StatsData.select(report.warmUp(), key));
+        + figure.applyAsDouble(select(report.warmUp(), warmUpSteps, key));
   }
 
   /** Returns how many ended in any way, including warm-up. */
