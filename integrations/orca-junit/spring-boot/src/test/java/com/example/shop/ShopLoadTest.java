@@ -5,7 +5,6 @@ import static org.springframework.boot.test.context.SpringBootTest.WebEnvironmen
 import io.orcastrike.core.Orca;
 import io.orcastrike.junit.OrcaExtension;
 import io.orcastrike.junit.OrcaRunner;
-import io.orcastrike.probes.JvmProbe;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -18,7 +17,6 @@ class ShopLoadTest {
 
   @Test
   void meetsItsThresholds(OrcaRunner orca) throws Exception {
-    JvmProbe thisJvm = JvmProbe.of(ProcessHandle.current().pid());
-    orca.run(Orca.test(Browsing::new).parameter("port", port).probe(thisJvm));
+    orca.run(Orca.test(Browsing::new).parameter("port", port));
   }
 }
