@@ -20,9 +20,7 @@ final class CommandReference {
       """
       # Commands
 
-      Generated from the commands; `orca help COMMAND` or `orca COMMAND --help` prints the same text. An option that is not on the command line is read
-      from the variable in the last column, then from the `--config FILE` (YAML; the key for `ORCA_MAX_LAG` is `max-lag`), then from its
-      default. A variable means the same for every command. `--show-config` prints each value and its source; [Settings](settings.md) has the exact rules. Options of several commands are described once, [at the end](#shared-options).
+      Generated from the commands; `orca help COMMAND` or `orca COMMAND --help` prints the same text. [Settings](settings.md) says how variables and the `--config` file set options; `--show-config` prints each value and its source. Options of several commands are described once, [at the end](#shared-options).
       """;
 
   private static final String TABLE = "| | description | environment variable |\n|---|---|---|\n";
