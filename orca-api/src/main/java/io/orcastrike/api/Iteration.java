@@ -8,15 +8,15 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a scenario's body. The body is plain blocking code on a virtual thread: if it throws
  * an exception, the iteration fails.
  *
- * <p>Safe for use by threads that the body starts and waits for, for example to send requests in
- * parallel. Only the iteration's own thread may use {@link #row} and the methods that depend on
- * {@link #random}.
+ * <p>Safe for use by the calls of {@link #inParallel}. Threads that the body starts itself, and
+ * waits for, may use all but the methods that depend on {@link #random}.
  *
  * <p>Steps, requests and phases are not counted once the iteration has ended. On the thread of
  * another iteration of the same workload they throw {@link UsageException}, so do not keep an
@@ -102,12 +102,40 @@ public interface Iteration {
 
   /** Runs and times a named action that returns nothing; otherwise as {@link #step}. */
   default void step(String name, Action action) throws Exception {
-    step(
-        name,
-        () -> {
-          action.run();
-          return true;
-        });
+    step(name, asCallable(action));
+  }
+
+  /**
+   * Runs calls at the same time, each on a virtual thread of its own, and waits for all of them.
+   * They are timed together as one {@link #step}, which is the group around the steps that they
+   * make. A {@link #pause} within a call counts in that time. An empty list makes no step.
+   *
+   * <pre>{@code
+   * List<Response> both =
+   *     it.inParallel("dashboard", List.of(() -> user.get("/cart"), () -> user.get("/offers")));
+   * }</pre>
+   *
+   * <p>A call that fails does not stop the others. An interrupt is passed on to all of them. Each
+   * call has its own {@link #random} numbers, which follow from those of the caller.
+   *
+   * @return the results, in the order of the calls
+   * @throws UsageException if a call returns an unfinished future, as for {@link #step}
+   * @throws InterruptedException if the caller was interrupted, once all calls have ended
+   * @throws Exception what the first call to fail has thrown, once all calls have ended
+   */
+  <T extends @Nullable Object> List<T> inParallel(String name, List<? extends Callable<T>> calls)
+      throws Exception;
+
+  /** Runs actions that return nothing; otherwise as {@link #inParallel(String, List)}. */
+  default void inParallel(String name, Action... actions) throws Exception {
+    inParallel(name, Stream.of(actions).map(Iteration::asCallable).toList());
+  }
+
+  private static Callable<Boolean> asCallable(Action action) {
+    return () -> {
+      action.run();
+      return true;
+    };
   }
 
   /**

@@ -161,6 +161,11 @@ class IterationTest {
     }
 
     @Override
+    public <T> List<T> inParallel(String name, List<? extends Callable<T>> calls) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
     public <T> T step(String name, Callable<T> action) throws Exception {
       boolean done = false;
       try {

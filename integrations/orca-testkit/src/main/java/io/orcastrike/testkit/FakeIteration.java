@@ -206,6 +206,12 @@ public final class FakeIteration implements Iteration, AutoCloseable {
   }
 
   @Override
+  public <T extends @Nullable Object> List<T> inParallel(
+      String name, List<? extends Callable<T>> calls) throws Exception {
+    return real.inParallel(name, calls);
+  }
+
+  @Override
   public <T extends @Nullable Object> T poll(
       String name,
       Duration interval,

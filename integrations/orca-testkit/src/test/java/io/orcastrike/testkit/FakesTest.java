@@ -287,4 +287,16 @@ class FakesTest {
     assertThat(drone.results()).isEqualTo(Map.of("orders", "2"));
     assertThat(new FakeDrone().values()).isEmpty();
   }
+
+  @Test
+  void listsCallsInParallelBeforeTheirGroup() throws Exception {
+    try (FakeIteration parallel = new FakeIteration()) {
+      parallel.inParallel(
+          "page", () -> parallel.step("ad", () -> 1), () -> parallel.step("ad", () -> 2));
+
+      assertThat(parallel.steps()).containsExactly("ad", "ad", "page");
+      assertThat(parallel.events().getLast())
+          .hasFieldOrPropertyWithValue("note", "group of the 2 steps above");
+    }
+  }
 }

@@ -38,6 +38,9 @@ final class EventLog implements IterationListener {
   /** Each thread's innermost open step. */
   private final Map<Thread, PendingStep> open = new HashMap<>();
 
+  /** How many steps have ended inside each open group, at any depth and on any thread. */
+  private final Map<OpenStep, Integer> inside = new HashMap<>();
+
   /** Where in the list each step is. */
   private final Map<OpenStep, Integer> positions = new HashMap<>();
 
@@ -70,9 +73,6 @@ final class EventLog implements IterationListener {
      */
     final List<IterationEvent> held = new ArrayList<>();
 
-    /** How many steps have ended inside it, at any depth. */
-    int inside;
-
     boolean hasInnerSteps;
 
     PendingStep(@Nullable PendingStep around) {
@@ -100,8 +100,9 @@ final class EventLog implements IterationListener {
     open.compute(Thread.currentThread(), (_, _) -> pending.around);
     Trigger trigger = step.trigger();
     boolean counts = failure == null || trigger == null || !trigger.hasFailed();
-    if (pending.around != null) {
-      pending.around.inside += pending.inside + (counts ? 1 : 0);
+    int inner = Objects.requireNonNullElse(inside.remove(step), 0);
+    if (step.group() != null) {
+      inside.merge(step.group(), inner + (counts ? 1 : 0), Integer::sum);
     }
     if (!counts) {
       events.addAll(pending.held);
@@ -109,9 +110,8 @@ final class EventLog implements IterationListener {
     }
     String reported = step.report().noteText();
     String note =
-        reported.isEmpty() && step.isGroup() && pending.inside > 0
-            ? "group of the %s above"
-                .formatted(pending.inside == 1 ? "step" : pending.inside + " steps")
+        reported.isEmpty() && step.isGroup() && inner > 0
+            ? "group of the %s above".formatted(inner == 1 ? "step" : inner + " steps")
             : reported;
     positions.put(step, events.size());
     events.add(

@@ -16,13 +16,13 @@ import io.orcastrike.core.internal.recorder.StepReport;
 import io.orcastrike.result.IterationEvent;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Follows the threading rules of {@link Iteration}.
  */
 final class IterationContext implements Iteration {
+  /** The random numbers of a call of {@link #inParallel}, on its thread. */
+  private static final ScopedValue<SplittableRandom> RANDOM_OF_CALL = ScopedValue.newInstance();
+
   private final IterationState state;
   private final WorkloadRun workload;
   private final IterationSteps steps;
@@ -39,7 +42,7 @@ final class IterationContext implements Iteration {
   private final ThinkTime thinkTime;
 
   /** Null until first used, as are the rows, so that other iterations do not pay for it. */
-  private @Nullable RandomGenerator random;
+  private @Nullable SplittableRandom random;
 
   /** Caches the rows requested, so that asking again does not advance a per-drone feeder. */
   private @Nullable Map<Feeder<?>, Object> rows;
@@ -101,7 +104,10 @@ final class IterationContext implements Iteration {
   }
 
   @Override
-  public RandomGenerator random() {
+  public SplittableRandom random() {
+    if (!state.isOwnThread() && RANDOM_OF_CALL.isBound()) {
+      return RANDOM_OF_CALL.get();
+    }
     if (random == null) {
       random = new SplittableRandom(workload.schedule().seedOf(number()));
     }
@@ -110,7 +116,7 @@ final class IterationContext implements Iteration {
 
   @Override
   @SuppressWarnings("unchecked") // a feeder's rows are of its type
-  public <T> T row(Feeder<T> feeder) {
+  public synchronized <T> T row(Feeder<T> feeder) {
     WeightedScenario scenario = state.scenario();
     if (!scenario.feeders().contains(feeder)) {
       UsageException mistake =
@@ -129,6 +135,33 @@ final class IterationContext implements Iteration {
   @Override
   public <T extends @Nullable Object> T step(String name, Callable<T> action) throws Exception {
     return steps.step(name, null, () -> requireFinished(name, action.call()));
+  }
+
+  @Override
+  public <T extends @Nullable Object> List<T> inParallel(
+      String name, List<? extends Callable<T>> calls) throws Exception {
+    if (calls.isEmpty()) {
+      return List.of();
+    }
+    return steps.step(
+        name,
+        null,
+        () -> ParallelCalls.run(calls.stream().map(each -> forOtherThread(name, each)).toList()));
+  }
+
+  /** Returns a call that takes this thread's open step, and random numbers, to another thread. */
+  private <T extends @Nullable Object> Callable<T> forOtherThread(String group, Callable<T> call) {
+    SplittableRandom own = random().split();
+    Callable<T> inGroup =
+        steps.stepRecorder().insideOpenStep(() -> requireFinished(group, call.call()));
+    return () -> {
+      try {
+        return ScopedValue.where(RANDOM_OF_CALL, own).call(inGroup::call);
+      } catch (UsageException mistake) {
+        steps.recordError(null, mistake, false); // another call may have failed first
+        throw mistake;
+      }
+    };
   }
 
   /** Rejects a result that would leave the time or the failure of a call unrecorded. */

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -58,6 +60,10 @@ public final class StepRecorder {
   /** The steps that other threads run for the iteration. */
   private static final class OtherThreads {
     private final Map<Thread, OpenStep> innermost = new HashMap<>();
+
+    /** The step that a thread was started for, if that is known. */
+    private final Map<Thread, OpenStep> groups = new ConcurrentHashMap<>();
+
     private final SlowestSteps ended = new SlowestSteps();
 
     synchronized @Nullable OpenStep openOn(Thread thread) {
@@ -104,11 +110,29 @@ public final class StepRecorder {
     return step;
   }
 
-  /**
-   * Creates a step inside the innermost open one of this thread, or else of the iteration's own.
-   */
+  /** Returns a call whose steps are inside this thread's open step, whichever thread runs it. */
+  public <T extends @Nullable Object> Callable<T> insideOpenStep(Callable<T> call) {
+    OpenStep group = Objects.requireNonNull(open());
+    Map<Thread, OpenStep> groups = others().groups;
+    return () -> {
+      groups.put(Thread.currentThread(), group);
+      try {
+        return call.call();
+      } finally {
+        groups.remove(Thread.currentThread());
+      }
+    };
+  }
+
+  /** Returns the step around the calling thread's outermost ones, if any. */
+  private @Nullable OpenStep outside() {
+    OpenStep group = isOwner() ? null : others().groups.get(Thread.currentThread());
+    return group == null ? openOnOwner() : group;
+  }
+
+  /** Creates a step inside the innermost open one of this thread, or else the one outside it. */
   private OpenStep create(String name, Role role, @Nullable OpenStep around, long nanos) {
-    OpenStep running = around == null ? openOnOwner() : around;
+    OpenStep running = around == null ? outside() : around;
     OpenStep group = running != null && running.role() == Role.REQUEST ? running.group() : running;
     Trigger madeBy = running == null ? null : running.trigger();
     OpenStep step =
@@ -145,7 +169,7 @@ public final class StepRecorder {
    * @param around the {@linkplain #open() open step} of its thread
    */
   public long delay(@Nullable OpenStep around) {
-    return Objects.equals(around == null ? openOnOwner() : around, delayed) ? delay : 0;
+    return Objects.equals(around == null ? outside() : around, delayed) ? delay : 0;
   }
 
   /** Tells whether the iteration has begun a step. */

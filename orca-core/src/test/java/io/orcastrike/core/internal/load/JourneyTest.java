@@ -280,7 +280,7 @@ class JourneyTest {
     return texts(Bench.started(Plans.of(iterations(1), body)).at(0).ended());
   }
 
-  private static List<String> texts(MetricsSnapshot snapshot) {
+  static List<String> texts(MetricsSnapshot snapshot) {
     return snapshot.series().stream()
         .map(
             series ->

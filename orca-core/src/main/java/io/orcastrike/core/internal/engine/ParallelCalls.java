@@ -1,0 +1,62 @@
+package io.orcastrike.core.internal.engine;
+
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import org.jspecify.annotations.Nullable;
+
+/** Runs calls on threads of their own, none of which outlives the caller's wait. */
+final class ParallelCalls {
+  private ParallelCalls() {}
+
+  /** Returns the results in the order of the calls, or throws what was thrown first. */
+  static <T extends @Nullable Object> List<T> run(List<Callable<T>> calls) throws Exception {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+    List<FutureTask<T>> tasks = calls.stream().map(each -> task(each, failures)).toList();
+    joinAll(tasks.stream().map(Thread.ofVirtual().name("orca-parallel")::start).toList());
+    return switch (failures.peek()) {
+      case null -> tasks.stream().map(FutureTask::resultNow).toList();
+      case Exception first -> throw first;
+      case Error first -> throw first;
+      case Throwable first -> throw new ExecutionException(first);
+    };
+  }
+
+  private static <T extends @Nullable Object> FutureTask<T> task(
+      Callable<T> call, Queue<Throwable> failures) {
+    return new FutureTask<>(call) {
+      @Override
+      protected void setException(Throwable thrown) {
+        failures.add(thrown);
+        super.setException(thrown);
+      }
+    };
+  }
+
+  /**
+   * Passes on every interrupt, so the wait has the same bound as code on the caller's own thread: a
+   * drone interrupts an overdue iteration until it ends.
+   */
+  private static void joinAll(List<Thread> threads) throws InterruptedException {
+    InterruptedException interrupt = null;
+    for (Thread thread : threads) {
+      while (thread.isAlive()) {
+        try {
+          thread.join();
+        } catch (InterruptedException e) {
+          interrupt = e;
+          threads.forEach(Thread::interrupt);
+        }
+      }
+    }
+    if (interrupt != null) {
+      throw interrupt;
+    }
+  }
+}

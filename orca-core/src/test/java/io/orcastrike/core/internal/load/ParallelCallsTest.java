@@ -1,0 +1,198 @@
+package io.orcastrike.core.internal.load;
+
+import static io.orcastrike.api.LoadProfile.iterations;
+import static io.orcastrike.api.LoadProfile.users;
+import static java.time.Duration.ofMinutes;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Plan;
+import io.orcastrike.api.Scenario;
+import io.orcastrike.api.UsageException;
+import io.orcastrike.core.internal.metrics.MetricsSnapshot;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What a drone records of calls that an iteration makes at once. */
+@Timeout(30)
+class ParallelCallsTest {
+  private final List<Object> seen = new CopyOnWriteArrayList<>();
+
+  @Test
+  void runsAllCallsAtOnceAsOneGroup() {
+    CyclicBarrier both = new CyclicBarrier(2);
+
+    MetricsSnapshot run =
+        once(
+            it ->
+                seen.addAll(
+                    it.inParallel(
+                        "page",
+                        List.of(
+                            () -> it.step("cart", () -> meet(both, "full")),
+                            () -> it.step("offers", () -> meet(both, "none"))))));
+
+    assertThat(seen).containsExactly("full", "none");
+    assertThat(JourneyTest.texts(run))
+        .containsExactlyInAnyOrder(
+            "ITERATION / SUCCEEDED 1",
+            "GROUP /page SUCCEEDED 1",
+            "REQUEST page/cart SUCCEEDED 1",
+            "REQUEST page/offers SUCCEEDED 1");
+  }
+
+  @Test
+  void nestsCallsInTheGroupThatStartedThem() {
+    MetricsSnapshot run =
+        once(
+            it -> it.inParallel("page", () -> it.inParallel("side", () -> it.step("ad", () -> 1))));
+
+    assertThat(JourneyTest.texts(run))
+        .contains("GROUP page/side SUCCEEDED 1", "REQUEST side/ad SUCCEEDED 1");
+  }
+
+  @Test
+  void failsAsTheFirstFailureAfterAllCallsHaveEnded() {
+    IOException first = new IOException("first");
+    CompletableFuture<Thread> failing = new CompletableFuture<>();
+
+    MetricsSnapshot run =
+        once(
+            it ->
+                seen.add(
+                    catchThrowable(
+                        () ->
+                            it.inParallel(
+                                "page",
+                                () -> it.step("later", () -> failAfter(failing, new IOException())),
+                                () -> it.step("fine", () -> failing.get().join()),
+                                () -> it.step("early", () -> fail(failing, first))))));
+
+    assertThat(seen).containsExactly(first);
+    assertThat(JourneyTest.texts(run))
+        .containsExactlyInAnyOrder(
+            "ITERATION / SUCCEEDED 1",
+            "GROUP /page FAILED 1",
+            "REQUEST page/early FAILED 1",
+            "REQUEST page/later FAILED 1",
+            "REQUEST page/fine SUCCEEDED 1");
+  }
+
+  @Test
+  void reportsAMistakeThatComesAfterAnotherFailure() {
+    CompletableFuture<Thread> failing = new CompletableFuture<>();
+
+    MetricsSnapshot run =
+        once(
+            it ->
+                it.inParallel(
+                    "page",
+                    () -> fail(failing, new IOException("refused")),
+                    () -> failAfter(failing, new UsageException("no such field"))));
+
+    assertThat(run.errors().toString()).contains("no such field");
+  }
+
+  @Test
+  void passesAnInterruptOnToAllCallsAndWaitsForThem() {
+    CountDownLatch begun = new CountDownLatch(2);
+    Iteration.Action hang =
+        () -> {
+          begun.countDown();
+          seen.add(catchThrowable(() -> new CountDownLatch(1).await()));
+        };
+
+    once(
+        it -> {
+          Thread own = Thread.currentThread();
+          Iteration.Action interrupt =
+              () -> {
+                begun.await();
+                own.interrupt();
+              };
+          seen.add(catchThrowable(() -> it.inParallel("page", hang, hang, interrupt)));
+          seen.add("returned");
+        });
+
+    assertThat(seen).hasSize(4).endsWith("returned");
+    assertThat(seen.subList(0, 3)).hasOnlyElementsOfType(InterruptedException.class);
+  }
+
+  @Test
+  void endsCallsThatHangWhenTheRunIsStopped() {
+    AtomicInteger begun = new AtomicInteger();
+    Iteration.Action hang =
+        () -> {
+          begun.incrementAndGet();
+          new CountDownLatch(1).await();
+        };
+    Bench bench =
+        Bench.started(
+            Plans.of(
+                users(1).hold(ofMinutes(9)),
+                it -> it.inParallel("page", () -> it.step("ad", hang), () -> it.step("ad", hang))));
+
+    bench
+        .at(0)
+        .until(() -> begun.get() == 2)
+        .at(60_000)
+        .stop()
+        .until(bench.load::isStopped)
+        .at(100_000);
+
+    assertThat(JourneyTest.texts(bench.ended()))
+        .contains("ITERATION / FAILED 1", "GROUP /page FAILED 1", "REQUEST page/ad FAILED 1");
+    assertThat(bench.load.inFlight()).isZero();
+  }
+
+  @Test
+  void givesEachCallTheSameRandomNumbersInEveryRun() {
+    Scenario draw =
+        it -> {
+          Callable<Long> number = () -> it.random().nextLong();
+          seen.addAll(it.inParallel("page", List.of(number, number, number)));
+        };
+
+    once(draw);
+    once(draw);
+
+    assertThat(seen.subList(0, 3)).doesNotHaveDuplicates().isEqualTo(seen.subList(3, 6));
+  }
+
+  @Test
+  void makesNoStepOfNoCalls() {
+    assertThat(JourneyTest.texts(once(it -> it.inParallel("page"))))
+        .noneMatch(each -> each.contains("page"));
+  }
+
+  private static String meet(CyclicBarrier barrier, String result) throws Exception {
+    barrier.await(20, SECONDS);
+    return result;
+  }
+
+  private static void fail(CompletableFuture<Thread> failing, Exception failure) throws Exception {
+    failing.complete(Thread.currentThread());
+    throw failure;
+  }
+
+  private static void failAfter(CompletableFuture<Thread> failing, Exception failure)
+      throws Exception {
+    failing.get().join();
+    throw failure;
+  }
+
+  private static MetricsSnapshot once(Scenario body) {
+    Plan plan = Plans.of(iterations(1), body);
+    return Bench.started(plan).at(0).ended();
+  }
+}
