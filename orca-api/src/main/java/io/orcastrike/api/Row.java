@@ -4,8 +4,10 @@ import io.orcastrike.api.internal.InvalidArgumentException;
 import io.orcastrike.api.internal.SecretNames;
 import java.math.BigDecimal;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -125,6 +127,32 @@ public final class Row {
     } catch (NumberFormatException _) {
       throw notA("a number such as 200 or 0.5", field, value);
     }
+  }
+
+  /**
+   * Returns a copy with one more field, or with a new value for the field of exactly that name. All
+   * other fields keep their JSON types.
+   *
+   * <pre>{@code
+   * user.request().json(it.row(customers).with("cart", UUID.randomUUID())).post("/checkout");
+   * }</pre>
+   *
+   * @param value a number, a boolean or null, which stays one in JSON; a string, a {@code UUID}, an
+   *     enum, a date or time, or a {@link Secret}, which becomes its text; or a row, a map or a
+   *     collection of such values
+   * @throws UsageException if the value, or a part of it, has another type or is not finite
+   */
+  public Row with(String field, @Nullable Object value) {
+    Map<String, String> all = new LinkedHashMap<>(fields);
+    Set<String> json = new HashSet<>(jsonFields);
+    Optional<String> text = FieldValues.text(value);
+    all.put(field, text.orElseGet(() -> FieldValues.json(field, value)));
+    if (text.isPresent()) {
+      json.remove(field);
+    } else {
+      json.add(field);
+    }
+    return new Row(all, json, null, advice);
   }
 
   /** Returns the row's spelling of a name, or the name itself if no single field matches it. */

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class RowTest {
@@ -89,5 +91,39 @@ class RowTest {
     assertThat(row.text("name")).isEqualTo("Ann");
     assertThatExceptionOfType(UnsupportedOperationException.class)
         .isThrownBy(() -> row.fields().put("name", "Bob"));
+  }
+
+  @Test
+  void addsAFieldAndKeepsTheTypesOfTheOthers() {
+    Row row = new Row(Map.of("age", "31", "zip", "53111"), Set.of("age"));
+
+    Row more = row.with("count", 2).with("note", "7").with("gift", null);
+
+    assertThat(more.fields().keySet()).endsWith("count", "note", "gift");
+    assertThat(more.fields().keySet())
+        .filteredOn(more::isJson)
+        .containsExactlyInAnyOrder("age", "count", "gift");
+    assertThat(more.integer("count")).isEqualTo(2);
+    assertThat(more.has("gift")).isFalse();
+    assertThat(row.fields()).hasSize(2);
+  }
+
+  @Test
+  void replacesAFieldWithItsType() {
+    Row row = new Row(Map.of("age", "31"), Set.of("age"));
+
+    assertThat(row.with("age", "unknown")).isEqualTo(new Row(Map.of("age", "unknown")));
+  }
+
+  @Test
+  void rejectsAFieldThatJsonCannotHold() {
+    Row row = new Row(Map.of());
+
+    assertThatExceptionOfType(UsageException.class)
+        .isThrownBy(() -> row.with("id", List.of(Optional.of(7))))
+        .withMessageStartingWith("field \"id\" cannot hold a value of type java.util.Optional;");
+    assertThatExceptionOfType(UsageException.class)
+        .isThrownBy(() -> row.with("price", Double.NaN))
+        .withMessageStartingWith("field \"price\" cannot hold NaN;");
   }
 }

@@ -10,6 +10,7 @@ import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.internal.BasicAuth;
+import io.orcastrike.api.internal.InvalidArgumentException;
 import io.orcastrike.api.internal.PercentEncoding;
 import io.orcastrike.api.internal.WaitTimes;
 import io.orcastrike.http.internal.call.Call;
@@ -36,6 +37,7 @@ import io.orcastrike.http.internal.upgrade.Upgrade;
 import io.orcastrike.http.internal.wire.Timeouts;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,6 +46,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,9 +58,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Used by one thread, once.
  */
 public final class HttpCall {
-  /** The charset that a content type declares, unless it is that of JSON. */
+  /** The charset that a content type declares, unless it is UTF-8. */
   private static final Pattern CHARSET = Pattern.compile("(?i)(?<=charset=)(?!\"?utf-8)[^;]*");
 
+  private static final Pattern BROTLI = Pattern.compile("(?i)br\\s*(;.*)?");
   private static final String JSON = "application/json";
 
   private final Session session;
@@ -310,6 +314,30 @@ public final class HttpCall {
         Part.multipart(boundary, List.of(parts), session.client().files()), "multipart/form-data");
   }
 
+  /**
+   * Sends a text, such as XML or CSV, in the charset that the type names, or else in UTF-8. An
+   * empty type sends no {@code Content-Type}.
+   *
+   * @throws IllegalArgumentException if that charset is unknown or lacks one of the characters, or
+   *     if an {@code Optional} from a response of this iteration was joined to the text
+   */
+  public HttpCall body(String text, String type) {
+    optionals.refuseIn(text, "body");
+    Matcher named = CHARSET.matcher(type);
+    if (!named.find()) {
+      return body(text.getBytes(UTF_8), type);
+    }
+    Charset charset = Charset.forName(named.group().replace("\"", "").strip(), null);
+    if (charset == null || !charset.newEncoder().canEncode(text)) {
+      throw new InvalidArgumentException(
+          "cannot encode the body as %s: %s"
+              .formatted(
+                  HeaderField.quoted(type),
+                  charset == null ? "unknown charset" : "the charset lacks a character"));
+    }
+    return body(text.getBytes(charset), type);
+  }
+
   /** Sends bytes, which must not change meanwhile. An empty type sends no {@code Content-Type}. */
   public HttpCall body(byte[] content, String type) {
     return body(new CallBody.Bytes(content), type);
@@ -538,7 +566,8 @@ public final class HttpCall {
 
   /**
    * Sends the call, as {@link #send}, and returns its server-sent events. Checks see no body.
-   * {@link EventStream} says when the step ends.
+   * {@link EventStream} says when the step ends. The call does not ask for Brotli, even if {@code
+   * Accept-Encoding} lists it, since the decoder would hold back events until the stream ends.
    *
    * @throws IOException also if the response is no event stream, unless {@link #acceptStatus}
    *     accepts it
@@ -547,6 +576,7 @@ public final class HttpCall {
       throws IOException, InterruptedException {
     headerIfAbsent("Accept", "text/event-stream");
     headerIfAbsent("Cache-Control", "no-cache");
+    refuseBrotli();
     Route route = session.client().route(method, path);
     Call call = build(route, target(route, values), true);
     return new EventStream(call, session, defaults.json()).open(lateHeaders);
@@ -711,6 +741,22 @@ public final class HttpCall {
       };
     }
     return response -> new DecodedBody(response, request.call()).keep(session.settings().maxBody());
+  }
+
+  private void refuseBrotli() {
+    String name = "Accept-Encoding";
+    List<String> asked =
+        (DefaultHeaders.isAmong(headers, name) ? headers : session.headers().fields())
+            .stream()
+                .filter(field -> field.is(name))
+                .flatMap(field -> Stream.of(field.value().split("\\s*,\\s*", -1)))
+                .toList();
+    List<String> others = asked.stream().filter(each -> !BROTLI.matcher(each).matches()).toList();
+    if (others.size() < asked.size()) {
+      headers = new ArrayList<>(headers);
+      headers.removeIf(field -> field.is(name));
+      header(name, others.isEmpty() ? "identity" : String.join(", ", others));
+    }
   }
 
   private void headerIfAbsent(String name, String value) {

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
@@ -605,5 +606,19 @@ class EventStreamTest {
       }
     }
     return data;
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"gzip, deflate, br|gzip, deflate", "BR;q=1.0,gzip|gzip", "br|identity", "gzip|gzip"})
+  void doesNotAskForBrotli(String configured, String sent) throws Exception {
+    serve("/s", "data: 1\n\n");
+
+    all(user.request().header("Accept-Encoding", configured).events("GET", "/s"));
+    assertThat(target.last().header("Accept-Encoding")).isEqualTo(sent);
+
+    all(user.header("Accept-Encoding", configured).request().events("GET", "/s"));
+    assertThat(target.last().header("Accept-Encoding")).isEqualTo(sent);
   }
 }

@@ -1,6 +1,7 @@
 package io.orcastrike.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -304,5 +306,43 @@ class RequestValuesTest {
         .post("/");
 
     assertThat(target.last().body()).isEqualTo("[null,null,\"7\",{\"a\":[1]}]");
+  }
+
+  @Test
+  void sendsTheAddedFieldsOfARowWithTheirTypes() throws Exception {
+    Row customer = new Row(Map.of("address", "{\"city\":\"Bonn\"}"), Set.of("address"));
+    Row order =
+        customer
+            .with("day", LocalDate.of(2027, 1, 2))
+            .with("price", 1.5e10)
+            .with("items", List.of(Map.of("note", "a\"\\\n$1"), customer, true));
+
+    user.request().json(order).post("/");
+
+    assertThat(target.last().body())
+        .isEqualTo(
+            """
+            {"address":{"city":"Bonn"},"day":"2027-01-02","price":1.5E10,"items":\
+            [{"note":"a\\u0022\\u005c\\u000a$1"},{"address":{"city":"Bonn"}},true]}\
+            """);
+  }
+
+  @Test
+  void sendsATextInTheCharsetOfItsType() throws Exception {
+    assertThat(typeOf(user.request().body("Köln", "text/csv"))).isEqualTo("text/csv");
+    assertThat(target.last().body()).isEqualTo("Köln");
+
+    user.request().body("Köln", "text/xml; charset=\"ISO-8859-1\"").post("/");
+    assertThat(target.last().header("Content-Length")).isEqualTo("4");
+  }
+
+  @Test
+  void refusesATextThatItsCharsetCannotHold() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> user.request().body("5 €", "text/plain;charset=latin1").post("/"))
+        .withMessageEndingWith("the charset lacks a character");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> user.request().body("5", "text/plain;charset=klingon").post("/"))
+        .withMessageEndingWith("unknown charset");
   }
 }
