@@ -7,14 +7,22 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Requests, each followed by its response. */
+/**
+ * Requests, each followed by its response. Two headers of a request describe its entry instead:
+ * {@code _at: 100-300} has its start and end in milliseconds, and {@code _by} is {@code cache},
+ * {@code worker}, or the source of a worker's response.
+ */
 record Dialogue(List<Message> messages) {
+  /** When a recording begins. */
+  static final Instant START = Instant.parse("2026-12-21T10:00:00Z");
+
   /** Begins a body that is recorded as an array of fields, not as text. */
   private static final String PARAMS = "params=";
 
@@ -44,7 +52,12 @@ record Dialogue(List<Message> messages) {
     private ObjectNode addTo(ObjectNode entry, String name, String bodyName) {
       ObjectNode node = entry.putObject(name);
       ArrayNode all = node.putArray("headers");
-      headers.forEach((key, value) -> all.addObject().put("name", key).put("value", value));
+      headers.forEach(
+          (key, value) -> {
+            if (!key.matches("_at|_by")) {
+              all.addObject().put("name", key).put("value", value);
+            }
+          });
       if (body.startsWith(PARAMS)) {
         node.putObject(bodyName)
             .putRawValue("params", new RawValue(body.substring(PARAMS.length())));
@@ -85,15 +98,30 @@ record Dialogue(List<Message> messages) {
     ObjectNode har = new ObjectMapper().createObjectNode();
     ArrayNode entries = har.putObject("log").putArray("entries");
     for (int i = 0; i < messages.size(); i += 2) {
-      ObjectNode entry = entries.addObject().put("startedDateTime", "2026-12-21T10:00:00Z");
       Message request = messages.get(i);
+      String[] at = request.headers().getOrDefault("_at", "0-0").split("-", 2);
+      long start = Long.parseLong(at[0]);
+      ObjectNode entry =
+          entries
+              .addObject()
+              .put("startedDateTime", START.plusMillis(start).toString())
+              .put("time", Long.parseLong(at[1]) - start);
       String[] head = request.head().split(" ", 2);
       request
           .addTo(entry, "request", "postData")
           .put("method", head[0])
           .put("url", origin + head[1]);
       Message response = messages.get(i + 1);
-      response.addTo(entry, "response", "content").put("status", response.head());
+      ObjectNode answer =
+          response.addTo(entry, "response", "content").put("status", response.head());
+      String by = request.headers().getOrDefault("_by", "");
+      if (by.equals("cache")) {
+        entry.put("_fromCache", "disk");
+      } else if (!by.isEmpty()) {
+        answer
+            .put("_fetchedViaServiceWorker", true)
+            .put("_serviceWorkerResponseSource", by.replace("worker", ""));
+      }
     }
     return Files.write(file, new ObjectMapper().writeValueAsBytes(har));
   }

@@ -57,6 +57,20 @@ class HostileRecordingTest {
       200 | $HTML
       """;
 
+  /** The text names a made-up id, a time, a script's cookie and calls that are sent together. */
+  private static final String SINGLE_PAGE =
+      """
+      POST http://a/in
+      200 | $JSON | ETag: $T | {"token": "Json-0123456789abcdef"}
+      GET http://a/(a)$U | _at: 10-90 | Cookie: a=$U%20Json-0123456789abcdef
+      200 | ETag: $T
+      POST http://a/orders?$U=1797847200020&b=1797843600 | _at: 20-90 | $JSON | \
+      {"$J id": "f081f74e-eed0-4382-88e5-42059f516123"}
+      201 | $JSON | {"id": "f081f74e-eed0-4382-88e5-42059f516123"}
+      GET http://a/(a)$U | _at: 100-110 | If-None-Match: $T
+      304
+      """;
+
   private static final String UPLOAD =
       """
       POST http://a/ | Content-Type: multipart/form-data; boundary=b | $M
@@ -79,6 +93,17 @@ class HostileRecordingTest {
   @Test
   void textAnywhereInHarStaysText() throws IOException {
     assertStaysText((text, type) -> importHar(Dialogue.parse(VISIT, encodings(text)), type));
+  }
+
+  @Test
+  void textInSinglePageApplicationStaysText() throws IOException {
+    assertStaysText(
+        (text, type) -> {
+          TestFromRecording test = importHar(Dialogue.parse(SINGLE_PAGE, encodings(text)), type);
+          assertThat(test.source())
+              .contains("inParallel", "randomUUID", "Instant", "\"Cookie\"", "If-None-Match");
+          return test;
+        });
   }
 
   @Test

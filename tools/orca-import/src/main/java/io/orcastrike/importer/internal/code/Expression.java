@@ -1,6 +1,7 @@
 package io.orcastrike.importer.internal.code;
 
 import java.util.List;
+import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
 
 /**
@@ -34,6 +35,22 @@ public sealed interface Expression {
   /** Returns a call of a method of this expression. */
   default Expression invoke(String method, Expression... arguments) {
     return new Chain(this, List.of(call(method, arguments)), Wrap.NEVER);
+  }
+
+  /** Returns the local variables that this expression reads. */
+  default Stream<Local> locals() {
+    Stream<? extends Expression> parts =
+        switch (this) {
+          case Text _, JsonBlock _, Numeral _, Name _ -> Stream.empty();
+          case Concatenation sum -> sum.operands().stream();
+          case Call call -> call.arguments().stream();
+          case Chain chain -> Stream.concat(Stream.of(chain.target()), chain.calls().stream());
+          case Wrapped wrapped -> Stream.of(wrapped.argument());
+          case ArrayElement element -> Stream.of(element.array());
+          case Equality(Expression left, Expression right) -> Stream.of(left, right);
+          case Lambda lambda -> Stream.of(lambda.body());
+        };
+    return this instanceof Local local ? Stream.of(local) : parts.flatMap(Expression::locals);
   }
 
   /** When a line is broken; this never changes what an expression means. */

@@ -19,10 +19,15 @@ public enum Symbol implements Expression.Name {
 
   // Types
   BASE64("Base64", "java.util.Base64"),
+  BIG_DECIMAL("BigDecimal", "java.math.BigDecimal"),
   CALL_OPERATOR("UnaryOperator<HttpCall>", "java.util.function.UnaryOperator"),
+  INSTANT("Instant", "java.time.Instant"),
+  LIST("List", "java.util.List"),
   LONG("Long"),
   PART("Part"),
   PATH("Path", "java.nio.file.Path"),
+  RESPONSE_LIST("List<Response>", "java.util.List"),
+  RESPONSE_TYPE("Response"),
   STRING("String"),
   URL_DECODER("URLDecoder", "java.net.URLDecoder"),
   URL_ENCODER("URLEncoder", "java.net.URLEncoder"),
@@ -44,6 +49,10 @@ public enum Symbol implements Expression.Name {
 
   // Members that the test declares if it uses them
   ACCEPT("ACCEPT"),
+  ISO_MILLIS(
+      "ISO_MILLIS",
+      "java.time.format.DateTimeFormatter",
+      "java.time.format.DateTimeFormatterBuilder"),
   LOGGED_IN("LOGGED_IN"),
   NO_FORM_ERRORS("NO_FORM_ERRORS"),
   NO_JSON_ERRORS("NO_JSON_ERRORS"),

@@ -13,6 +13,7 @@ import io.orcastrike.importer.internal.correlate.Provenance.Found;
 import io.orcastrike.importer.internal.correlate.Provenance.NotFound;
 import io.orcastrike.importer.internal.read.Exchange;
 import io.orcastrike.importer.internal.read.Field;
+import io.orcastrike.importer.internal.read.Uuids;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -48,6 +49,8 @@ public final class CallValues {
 
   private static final int MAX_SHOWN_LENGTH = 60;
 
+  static final Expression RANDOM_UUID = Symbol.UUID.invoke("randomUUID").invoke("toString");
+
   private record Replacement(Span span, Expression value) {}
 
   private final int call;
@@ -55,6 +58,7 @@ public final class CallValues {
   private final Correlator correlator;
   private final Variables variables;
   private final Passwords passwords;
+  private final QueryTimes times;
   private final Set<String> notFound = new LinkedHashSet<>();
   private final Set<String> ambiguous = new LinkedHashSet<>();
   private final Set<String> seen = new LinkedHashSet<>();
@@ -65,12 +69,14 @@ public final class CallValues {
       Exchange exchange,
       Correlator correlator,
       Variables variables,
-      Passwords passwords) {
+      Passwords passwords,
+      QueryTimes times) {
     this.call = call;
     this.exchange = exchange;
     this.correlator = correlator;
     this.variables = variables;
     this.passwords = passwords;
+    this.times = times;
   }
 
   /**
@@ -114,7 +120,9 @@ public final class CallValues {
   public Expression value(Field field, boolean isLogin) {
     Expression value = choose(field, isLogin);
     boolean isSeen = markSeen(field.name(), value, field.name(), "of");
-    if (call > 0 && value instanceof Text && !isSeen) {
+    if (!isSeen && hasUuid(value)) {
+      notFound.add(field.name() + " of");
+    } else if (call > 0 && value instanceof Text && !isSeen) {
       if (Tokens.isGenerated(field.value())) {
         notFound.add(field.name() + " of");
       } else if (Tokens.hasDigit(field.value())) {
@@ -127,8 +135,21 @@ public final class CallValues {
   /** Returns a whole body or file, with variables as in {@link #embed}. */
   public Expression content(String text) {
     Expression content = embed(text);
-    markSeen("", content, "a value", "in");
+    if (!markSeen("", content, "a value", "in") && hasUuid(content)) {
+      notFound.add("a UUID in");
+    }
     return content;
+  }
+
+  /** A browser may have made up a UUID, so it is doubtful even in the first call. */
+  private static boolean hasUuid(Expression value) {
+    return literals(value).anyMatch(text -> !Uuids.in(text).isEmpty());
+  }
+
+  private static Stream<String> literals(Expression value) {
+    List<Expression> pieces = value instanceof Concatenation sum ? sum.operands() : List.of(value);
+    return pieces.stream()
+        .flatMap(each -> each instanceof Text(String text) ? Stream.of(text) : Stream.empty());
   }
 
   /** Returns the {@link #value} of a field as a {@code String}. */
@@ -139,7 +160,7 @@ public final class CallValues {
   /** Returns the value of a header. A request gets a new id, unless a response supplied it. */
   public Expression header(Field header) {
     return REQUEST_ID.matcher(header.name() + ": " + header.value()).matches()
-        ? find(header).orElse(Symbol.UUID.invoke("randomUUID").invoke("toString"))
+        ? find(header).orElse(RANDOM_UUID)
         : string(header, false);
   }
 
@@ -164,6 +185,7 @@ public final class CallValues {
         .or(() -> isGuessedVersion(field) ? correlator.hiddenField(call, field) : Optional.empty())
         .or(() -> find(field))
         .or(() -> correlator.hiddenField(call, field))
+        .or(() -> times.of(value))
         .orElseGet(() -> isRepeatedSecret || Secrets.isKey(field) ? secret(field) : embed(field));
   }
 
@@ -187,6 +209,38 @@ public final class CallValues {
       }
     }
     return cookies.build();
+  }
+
+  /** Returns a {@code Cookie} header with the cookies in which a script has put a traced value. */
+  public Optional<Expression> scriptCookies() {
+    TextBuilder header = new TextBuilder();
+    String separator = "";
+    for (Field cookie : exchange.scriptCookies()) {
+      Optional<Expression> value = traced(cookie);
+      if (value.isPresent()) {
+        header.append(separator + cookie.name() + "=").append(value.get());
+        variables.addCookie(cookie);
+        separator = "; ";
+      }
+    }
+    return separator.isEmpty() ? Optional.empty() : Optional.of(header.build());
+  }
+
+  /** A script may encode the value, or put it into a longer text. */
+  private Optional<Expression> traced(Field cookie) {
+    Field decoded = new Field(cookie.name(), Field.decode(cookie.value()));
+    Optional<Expression> whole =
+        correlator
+            .variable(call, cookie)
+            .or(() -> correlator.variable(call, decoded).map(CallValues::urlEncoded));
+    if (whole.isPresent()
+        || Secrets.candidates(decoded.value()).stream()
+            .allMatch(part -> correlator.variable(call, part.field()).isEmpty())) {
+      return whole;
+    }
+    TextBuilder text = new TextBuilder();
+    embedEncoded(cookie.name(), cookie.value(), text);
+    return Optional.of(text.build());
   }
 
   /** Returns a query or form as it was encoded, in which only the values that vary are new. */
@@ -311,10 +365,8 @@ public final class CallValues {
    * id that the visit may have created is left to {@link #markId}, which says more about it.
    */
   private boolean markSeen(String name, Expression value, String label, String preposition) {
-    List<Expression> pieces = value instanceof Concatenation sum ? sum.operands() : List.of(value);
     Optional<Exchange> source =
-        pieces.stream()
-            .flatMap(each -> each instanceof Text(String text) ? Stream.of(text) : Stream.empty())
+        literals(value)
             .map(text -> new Field(name, text))
             .filter(field -> !Tokens.hasDigit(field.value()) || trace(field) != NotFound.AMBIGUOUS)
             .flatMap(field -> correlator.source(call, field).stream())

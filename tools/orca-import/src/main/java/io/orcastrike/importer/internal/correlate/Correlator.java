@@ -1,15 +1,23 @@
 package io.orcastrike.importer.internal.correlate;
 
+import static io.orcastrike.importer.internal.code.Expression.text;
+
 import io.orcastrike.importer.internal.code.Expression;
 import io.orcastrike.importer.internal.code.Expression.Local;
 import io.orcastrike.importer.internal.read.Exchange;
 import io.orcastrike.importer.internal.read.Field;
+import io.orcastrike.importer.internal.read.Revalidations;
+import io.orcastrike.importer.internal.read.Visit;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Finds the values that a visit sends in its earlier responses, and declares variables for them.
@@ -21,6 +29,7 @@ public final class Correlator {
   private final Variables variables;
   private final Passwords passwords;
   private final Ids ids;
+  private final OwnIds ownIds;
   private final List<ValueFinder> finders;
   private final SeenValues seen;
 
@@ -28,8 +37,9 @@ public final class Correlator {
   private final Map<String, Local> generated = new HashMap<>();
 
   /** Creates a correlator that adds to these variables. */
-  public Correlator(List<Exchange> exchanges, Variables variables) {
-    this.exchanges = exchanges;
+  public Correlator(Visit visit, Variables variables) {
+    this.exchanges = visit.exchanges();
+    this.ownIds = new OwnIds(visit.newUuids());
     this.variables = variables;
     this.passwords = new Passwords(exchanges, variables);
     this.ids = new Ids(exchanges, passwords.logins());
@@ -39,21 +49,34 @@ public final class Correlator {
 
   /** Starts on the values of a call. Calls must be taken in order. */
   public CallValues valuesOf(int call) {
-    return new CallValues(call, exchanges.get(call), this, variables, passwords);
+    Exchange exchange = exchanges.get(call);
+    ownIds.of(exchange).forEach(id -> generated.put(id.value(), variables.ownId(call, id.name())));
+    QueryTimes times =
+        new QueryTimes(exchange, exchanges.getFirst().startedAt(), () -> variables.now(call));
+    return new CallValues(call, exchange, this, variables, passwords, times);
   }
 
   /** Returns the expression for a value that an earlier response had, or that a cookie has. */
   Optional<Expression> find(int call, Field field) {
+    // The cookies of a curl command are sent as they are, so the user does not have them.
+    Exchange request = exchanges.get(call);
+    boolean mayBeInCookie = call > 0 && request.curl() == null && Tokens.isGenerated(field.value());
+    return variable(call, field)
+        .or(() -> mayBeInCookie ? ValueFinder.inCookies(request, field.value()) : Optional.empty());
+  }
+
+  /** Returns the variable for a value that an earlier response had, or that the test makes up. */
+  Optional<Expression> variable(int call, Field field) {
     String value = field.value();
     if (generated.containsKey(value)) {
       return Optional.of(generated.get(value));
     }
-    Optional<Expression> id =
-        field.name().equalsIgnoreCase("If-Match") ? entityTag(call, value) : id(call, field);
+    String validator = Revalidations.VALIDATORS.get(field.name().toLowerCase(Locale.ROOT));
+    Optional<Expression> id = validator == null ? id(call, field) : header(call, validator, value);
     if (id.isPresent() || !Tokens.isGenerated(value)) {
       return id;
     }
-    for (int i = call - 1; i >= 0; i--) {
+    for (int i : earlier(call)) {
       Optional<ValueFinder.Extractor> found = finders.get(i).find(value);
       if (found.isPresent()) {
         String name = found.get().name().isEmpty() ? field.name() : found.get().name();
@@ -62,11 +85,16 @@ public final class Correlator {
         return Optional.of(variable);
       }
     }
-    // The cookies of a curl command are sent as they are, so the user does not have them.
-    Exchange request = exchanges.get(call);
-    return call > 0 && request.curl() == null
-        ? ValueFinder.inCookies(request, value)
-        : Optional.empty();
+    return Optional.empty();
+  }
+
+  /** Returns the calls before one, the latest first, but last those that had no answer by then. */
+  private int[] earlier(int call) {
+    long start = exchanges.get(call).startedAt();
+    IntPredicate isAnswered = i -> exchanges.get(i).answeredAt() <= start;
+    return Stream.of(isAnswered, isAnswered.negate())
+        .flatMapToInt(is -> IntStream.iterate(call - 1, i -> i >= 0, i -> i - 1).filter(is))
+        .toArray();
   }
 
   /** Returns the variable for a hidden field of an earlier page, which a write sends back. */
@@ -87,7 +115,8 @@ public final class Correlator {
 
   /** Returns the expression for a word or number within a text, where more may match by chance. */
   Optional<Expression> token(int call, Field field) {
-    return ids.isIntroduced(call, field.value()) ? find(call, field) : id(call, field);
+    boolean isOwn = variables.ownIds().contains(generated.get(field.value()));
+    return isOwn || ids.isIntroduced(call, field.value()) ? find(call, field) : id(call, field);
   }
 
   /** Returns the variable for an id that an earlier response introduced. */
@@ -110,15 +139,21 @@ public final class Correlator {
     return ids.trace(call, field);
   }
 
-  /** Returns the variable for the latest such ETag, preferably of the same path. */
-  private Optional<Expression> entityTag(int call, String value) {
+  /** Returns the variable for the latest such header of a response, preferably of the same path. */
+  private Optional<Expression> header(int call, String name, String value) {
     String path = exchanges.get(call).uri().getPath();
+    // A server that no longer sends a validator is not broken; it ignores an empty condition.
+    UnaryOperator<Expression> read =
+        exchanges.get(call).isConditional()
+            ? response -> response.invoke("header", text(name)).invoke("orElse", text(""))
+            : ValueFinder.header(name);
     return IntStream.range(0, call)
         .boxed()
-        .filter(i -> value.equals(exchanges.get(i).responseHeaders().get("ETag")))
+        .filter(i -> !exchanges.get(i).isConditional())
+        .filter(i -> value.equals(exchanges.get(i).responseHeaders().get(name)))
         .max(
             Comparator.comparing((Integer i) -> exchanges.get(i).uri().getPath().equals(path))
                 .thenComparing(i -> i))
-        .map(i -> variables.extract(i, "etag", ValueFinder.header("ETag")));
+        .map(i -> variables.extract(i, Names.noun(path) + " " + name, read));
   }
 }

@@ -42,8 +42,14 @@ public final class Variables {
   private final Map<String, String> row = new LinkedHashMap<>();
   private final Map<Integer, Local> responses = new HashMap<>();
   private final Map<Integer, List<Declaration>> declarationsBefore = new HashMap<>();
+  private final Map<Integer, List<Declaration>> declarationsAfter = new HashMap<>();
   private final Map<Expression, Local> locals = new HashMap<>();
   private final Set<Local> guesses = new HashSet<>();
+  private final Set<Local> ownIds = new HashSet<>();
+  private final Set<Field> cookies = new HashSet<>();
+
+  /** The latest call whose response each variable needs. */
+  private final Map<Local, Integer> sources = new HashMap<>();
 
   /** Creates the variables for the hosts of a visit. All names are taken from the scope. */
   public Variables(Visit visit, Scope scope) {
@@ -105,7 +111,10 @@ public final class Variables {
 
   /** Returns the variable for a call's response, creating it if needed. */
   public Local response(int call) {
-    return responses.computeIfAbsent(call, _ -> local(Names.response(exchanges.get(call))));
+    Local response =
+        responses.computeIfAbsent(call, _ -> local(Names.response(exchanges.get(call))));
+    sources.put(response, call);
+    return response;
   }
 
   /** Tells whether a later call needs the response of this one. */
@@ -115,25 +124,63 @@ public final class Variables {
 
   /** Returns the variable for a string that is read from a call's response, creating it if new. */
   Local extract(int call, String name, UnaryOperator<Expression> fromResponse) {
-    return declare(call + 1, Symbol.STRING, name, fromResponse.apply(response(call)));
+    return locals.computeIfAbsent(
+        fromResponse.apply(response(call)),
+        value -> add(declarationsAfter, call, Symbol.STRING, name, value));
   }
 
   /** Returns the variable that has a value, declared before the call unless there is one. */
   public Local declare(int call, Symbol type, String name, Expression value) {
-    return locals.computeIfAbsent(
-        value,
-        _ -> {
-          Local variable = local(name);
-          declarationsBefore
-              .computeIfAbsent(call, _ -> new ArrayList<>())
-              .add(new Declaration(type, variable, value));
-          return variable;
-        });
+    return locals.computeIfAbsent(value, _ -> add(declarationsBefore, call, type, name, value));
   }
 
-  /** Returns the variables that are declared between a call and the one before. */
+  /** Declares a variable for the time at which a call is sent. */
+  Local now(int call) {
+    return add(declarationsBefore, call, Symbol.INSTANT, "now", Symbol.INSTANT.invoke("now"));
+  }
+
+  /** Declares a variable for an id that the test makes up for a call. */
+  Local ownId(int call, String name) {
+    Local id = add(declarationsBefore, call, Symbol.STRING, name, CallValues.RANDOM_UUID);
+    ownIds.add(id);
+    return id;
+  }
+
+  private Local add(
+      Map<Integer, List<Declaration>> place, int call, Symbol type, String name, Expression value) {
+    Local variable = local(name);
+    sources.put(variable, latestSource(value));
+    place.computeIfAbsent(call, _ -> new ArrayList<>()).add(new Declaration(type, variable, value));
+    return variable;
+  }
+
+  /** Returns the latest call whose response an expression needs; -1 if it needs none. */
+  public int latestSource(Expression expression) {
+    return expression.locals().mapToInt(each -> sources.getOrDefault(each, -1)).max().orElse(-1);
+  }
+
+  /** Returns the variables that are declared for a call, just before it. */
   public List<Declaration> declarationsBefore(int call) {
     return declarationsBefore.getOrDefault(call, List.of());
+  }
+
+  /** Returns the variables that are read from the response of a call. */
+  public List<Declaration> declarationsAfter(int call) {
+    return declarationsAfter.getOrDefault(call, List.of());
+  }
+
+  /** Returns the variables for ids that the test makes up. */
+  public Set<Local> ownIds() {
+    return Collections.unmodifiableSet(ownIds);
+  }
+
+  /** Returns the recorded cookies that the test sends in place of a script. */
+  public Set<Field> cookies() {
+    return Collections.unmodifiableSet(cookies);
+  }
+
+  void addCookie(Field cookie) {
+    cookies.add(cookie);
   }
 
   /** Returns the variables for ids that are taken to be the newest of a list. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -146,7 +147,9 @@ public final class Curl {
         .content(body(headers.getOrDefault("Content-Type", "")))
         .curl(settings())
         .isHttp2(version.startsWith("--http2"))
-        .olderCookies(List.of())
+        .scriptCookies(List.of())
+        .responder(Responder.NETWORK)
+        .receivedUuids(Set.of())
         .differences(
             upgrades
                 ? List.of("HTTP/2 is spoken at once, whereas curl asks to upgrade")

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.FormElement;
 import org.jspecify.annotations.Nullable;
@@ -26,14 +28,18 @@ import org.jspecify.annotations.Nullable;
  * @param content the body of the request
  * @param curl the settings of a curl command; null if the request was recorded
  * @param isHttp2 whether it was sent by HTTP/2, or by HTTP/3, to which that comes closest
- * @param olderCookies the names of the cookies that it sends although no response has set them
+ * @param scriptCookies the cookies that it sends although no response has set them to these values
+ * @param responder what gave the page its response
+ * @param isConditional whether a test must ask if an earlier response of the visit is still valid
  * @param differences what the recording has lost of the request
  * @param finalUri where the response came from, after redirects
  * @param isRedirected whether a redirect has turned it into a GET
  * @param responseHeaders also case-insensitive
  * @param responseContent the body of the response
+ * @param receivedUuids the UUIDs in the response, even if its text is not kept, as that of a script
  * @param startedAt when it was sent, in milliseconds of the epoch
- * @param endedAt when the response arrived
+ * @param answeredAt when the first response to it began, from which on other calls may depend on it
+ * @param endedAt when the response was complete
  * @param poll how it was repeated until this response came; null if it was sent once
  * @param defect why its entry in a HAR cannot be read, so that it is incomplete; otherwise null
  */
@@ -46,21 +52,25 @@ public record Exchange(
     RecordedBody content,
     @Nullable CurlSettings curl,
     boolean isHttp2,
-    List<String> olderCookies,
+    List<Field> scriptCookies,
+    Responder responder,
+    boolean isConditional,
     List<String> differences,
     int status,
     URI finalUri,
     boolean isRedirected,
     Map<String, String> responseHeaders,
     ResponseBody responseContent,
+    Set<String> receivedUuids,
     long startedAt,
+    long answeredAt,
     long endedAt,
     @Nullable Poll poll,
     @Nullable String defect) {
   private static final List<String> STATIC_TYPES =
       List.of("image/", "font/", "video/", "audio/", "text/css", "javascript", "application/font");
   private static final String STATIC_NAMES =
-      ".*\\.(css|js|mjs|map|png|jpe?g|gif|svg|webp|ico|woff2?|ttf|mp4|webm)";
+      ".*\\.(css|js|mjs|map|png|jpe?g|gif|svg|webp|ico|woff2?|ttf|mp3|mp4|webm)";
 
   /** The start of a URL, and the login that follows it. */
   static final Pattern LOGIN = Pattern.compile("^((?:\\w+:)?//)([^/?#]*)@");
@@ -110,6 +120,20 @@ public record Exchange(
     } catch (URISyntaxException e) {
       throw new IllegalArgumentException("invalid URL: " + e.getReason()); // e quotes the query
     }
+  }
+
+  /** Returns a copy with one more way in which a test differs from the recording. */
+  Exchange withDifference(String difference) {
+    return ExchangeBuilder.builder(this)
+        .differences(Stream.concat(differences.stream(), Stream.of(difference)).toList())
+        .build();
+  }
+
+  /** Returns the UUIDs that it sends. A test does not send the {@code Referer}. */
+  public Set<String> sentUuids() {
+    Map<String, String> sent = Headers.copyOf(headers);
+    sent.remove("Referer");
+    return Uuids.in(uri.toString(), body(), sent.toString());
   }
 
   /** Returns the fields of the query. */

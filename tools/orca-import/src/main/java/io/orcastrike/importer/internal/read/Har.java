@@ -36,13 +36,13 @@ public final class Har {
   private static final long MAX_BODY = 10_000_000;
 
   private final List<Exchange> exchanges = new ArrayList<>();
-  private final Set<String> cookiesSet = new HashSet<>();
+  private final Set<Field> cookiesSet = new HashSet<>();
 
   private Har() {}
 
   /**
-   * Returns all exchanges that had a response, in start order. An entry that cannot be read has a
-   * {@linkplain Exchange#defect defect}, since the test may not need it.
+   * Returns all exchanges in start order; one without a response has no positive status. An entry
+   * that cannot be read has a {@linkplain Exchange#defect defect}, since the test may not need it.
    *
    * @throws IOException if it is not a HAR
    */
@@ -51,23 +51,25 @@ public final class Har {
     HarFile.read(file, har::add);
     return har.exchanges.stream()
         .sorted(Comparator.comparingLong(Exchange::startedAt))
-        .map(har::withOlderCookies)
+        .map(har::withScriptCookies)
         .toList();
   }
 
   private void add(JsonNode entry, int index) {
     cookiesSet.addAll(cookiesSetBy(entry.path("response")));
     if (entry.at("/request/url").asText().matches("(?s)(http|ws)s?://.*")
-        && !entry.at("/request/method").asText().equals("CONNECT") // a proxy records its tunnels
-        && entry.at("/response/status").asInt() > 0) {
+        && !entry.at("/request/method").asText().equals("CONNECT")) { // a proxy records its tunnels
       exchanges.add(exchange(entry, index));
     }
   }
 
-  private Exchange withOlderCookies(Exchange each) {
+  private Exchange withScriptCookies(Exchange each) {
     return ExchangeBuilder.builder(each)
-        .olderCookies(
-            cookieNames(each.headers()).filter(name -> !cookiesSet.contains(name)).toList())
+        .scriptCookies(
+            Stream.of(each.header("Cookie").split(";", -1))
+                .map(Har::cookie)
+                .filter(cookie -> !cookie.name().isEmpty() && !cookiesSet.contains(cookie))
+                .toList())
         .build();
   }
 
@@ -82,6 +84,8 @@ public final class Har {
             .finalUri(INVALID)
             .headers(Map.of())
             .content(RecordedBody.NONE)
+            .differences(List.of())
+            .responder(Responder.of(entry))
             .isHttp2(usesVersion(entry, 2) || usesVersion(entry, 3))
             .status(entry.at("/response/status").asInt())
             .responseHeaders(headers)
@@ -96,7 +100,13 @@ public final class Har {
     Exchange known = exchange.build();
     boolean isLarge = size(content) > MAX_BODY;
     String text = isLarge || known.isStatic() ? "" : text(content);
-    return exchange.responseContent(new ResponseBody(text, known.uri(), isLarge)).build();
+    return exchange
+        .responseContent(new ResponseBody(text, known.uri(), isLarge))
+        .receivedUuids(
+            Uuids.in(
+                text.isEmpty() ? content.path("text").asText() : text,
+                entry.at("/response/headers").toString()))
+        .build();
   }
 
   /** Begins with what decides whether a test needs the entry. */
@@ -113,7 +123,9 @@ public final class Har {
     exchange.uri(uri).finalUri(uri).address(address);
     long begin =
         OffsetDateTime.parse(entry.path("startedDateTime").asText()).toInstant().toEpochMilli();
-    exchange.startedAt(begin).endedAt(begin + Math.max(0, entry.path("time").asLong()));
+    long end = begin + Math.max(0, entry.path("time").asLong());
+    long download = Math.clamp(entry.at("/timings/receive").asLong(), 0, Math.max(0, end - begin));
+    exchange.startedAt(begin).answeredAt(end - download).endedAt(end);
     exchange.content(HarBody.read(request.path("postData"), sent, differences));
     if (usesVersion(entry, 3)) {
       differences.add("recorded over HTTP/3, which the test does not speak");
@@ -159,21 +171,21 @@ public final class Har {
     return headers;
   }
 
-  private static Stream<String> cookieNames(Map<String, String> headers) {
-    return Stream.of(headers.getOrDefault("Cookie", "").split(";\\s*", -1))
-        .map(cookie -> cookie.split("=", 2)[0])
-        .filter(name -> !name.isEmpty());
+  /** Reads {@code name=value}, without any attributes after it. */
+  private static Field cookie(String text) {
+    String[] parts = text.split(";", 2)[0].split("=", 2);
+    return new Field(parts[0].strip(), parts.length == 1 ? "" : parts[1].strip());
   }
 
   /** Firefox records all cookies of a response in one header, on separate lines. */
-  private static List<String> cookiesSetBy(JsonNode response) {
-    List<String> names = new ArrayList<>();
+  private static List<Field> cookiesSetBy(JsonNode response) {
+    List<Field> cookies = new ArrayList<>();
     for (JsonNode header : response.path("headers")) {
       if (header.path("name").asText().equalsIgnoreCase("Set-Cookie")) {
-        header.path("value").asText().lines().forEach(line -> names.add(line.split("=", 2)[0]));
+        header.path("value").asText().lines().map(Har::cookie).forEach(cookies::add);
       }
     }
-    return names;
+    return cookies;
   }
 
   private static Map<String, String> responseHeaders(JsonNode recorded) {

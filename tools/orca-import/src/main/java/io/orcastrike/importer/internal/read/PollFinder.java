@@ -67,7 +67,6 @@ final class PollFinder {
     return first.method().equals("GET")
         && next.method().equals("GET")
         && first.uri().equals(next.uri())
-        && next.status() != 304
         && next.status() < 400;
   }
 
@@ -81,7 +80,11 @@ final class PollFinder {
             Math.max(1, Math.round((double) millis / (attempts.size() - 1) / MIN_INTERVAL_MILLIS))
                 * MIN_INTERVAL_MILLIS,
             Math.max(MIN_TIMEOUT_SECONDS, TIMEOUT_FACTOR * millis / 1000));
-    return ExchangeBuilder.builder(attempts.getLast()).startedAt(start).poll(poll).build();
+    return ExchangeBuilder.builder(attempts.getLast())
+        .startedAt(start)
+        .answeredAt(attempts.getFirst().answeredAt())
+        .poll(poll)
+        .build();
   }
 
   /**
@@ -93,7 +96,8 @@ final class PollFinder {
         attempt,
         _ ->
             Stream.<Poll.Condition>concat(
-                    Stream.of(new Poll.HasStatus(attempt.status())),
+                    // A poll of the test has no cache, so it gets 200 in place of 304.
+                    Stream.of(new Poll.HasStatus(attempt.status() == 304 ? 200 : attempt.status())),
                     JsonScalars.values(attempt.responseBody()).entrySet().stream()
                         .filter(each -> isState(each.getKey(), each.getValue()))
                         .sorted(

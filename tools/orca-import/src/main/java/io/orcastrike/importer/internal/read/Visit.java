@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +22,14 @@ import java.util.regex.Pattern;
  * @param exchanges without redirects, which a test follows by itself
  * @param origins that the test may call, the target first
  * @param leftOut the number of omitted exchanges, by kind
+ * @param newUuids the random UUIDs that the browser sent before any response had them
  * @param isSanitized whether it lacks cookies and tokens, which Chrome omits by default
  */
 public record Visit(
     List<Exchange> exchanges,
     List<String> origins,
     Map<String, Integer> leftOut,
+    Set<String> newUuids,
     boolean isSanitized) {
   private static final Pattern TOKEN =
       Pattern.compile("\"(?:access_?)?token\"\\s*:\\s*\"([^\"]{16,})\"", Pattern.CASE_INSENSITIVE);
@@ -38,7 +41,7 @@ public record Visit(
   /** Returns a visit that makes all these requests, whatever their origins. */
   static Visit ofAll(List<Exchange> requests, Map<String, Integer> leftOut) {
     List<String> origins = requests.stream().map(Exchange::origin).distinct().toList();
-    return new Visit(requests, origins, leftOut, false);
+    return new Visit(requests, origins, leftOut, Set.of(), false);
   }
 
   /**
@@ -49,7 +52,8 @@ public record Visit(
    */
   public static Visit of(List<Exchange> recorded, Collection<String> hosts) throws IOException {
     Map<String, Integer> leftOut = new TreeMap<>();
-    List<List<Exchange>> chains = chains(recorded);
+    List<Exchange> calls = NetworkCalls.of(recorded, leftOut);
+    List<List<Exchange>> chains = chains(calls);
     List<String> own = Origins.own(chains, hosts);
     Set<String> called = new LinkedHashSet<>(own.stream().limit(1).toList());
     List<Exchange> kept = new ArrayList<>();
@@ -59,7 +63,9 @@ public record Visit(
         leftOut.merge("WebSockets and event streams", 1, Integer::sum);
       } else if (first.isStatic()) {
         leftOut.merge("images, scripts and styles", 1, Integer::sum);
-      } else if (!first.method().equals("OPTIONS")) { // browsers send these on their own
+      } else if (first.method().equals("OPTIONS")) {
+        leftOut.merge("preflights (OPTIONS)", 1, Integer::sum);
+      } else {
         chain.stream()
             .filter(each -> !own.contains(each.origin()))
             .forEach(each -> leftOut.merge("calls to " + host(each, own), 1, Integer::sum));
@@ -79,10 +85,25 @@ public record Visit(
     }
     boolean isSanitized = recorded.stream().noneMatch(Exchange::hasCredentials);
     return new Visit(
-        PollFinder.merge(isSanitized ? withTokens(kept) : kept),
+        Revalidations.mark(PollFinder.merge(isSanitized ? withTokens(kept) : kept)),
         List.copyOf(called),
         leftOut,
+        newUuids(calls),
         isSanitized);
+  }
+
+  private static Set<String> newUuids(List<Exchange> calls) {
+    Set<String> received = new HashSet<>();
+    Set<String> unseen = new HashSet<>();
+    for (Exchange each : calls) {
+      if (each.defect() == null) {
+        each.sentUuids().stream()
+            .filter(uuid -> Uuids.isRandom(uuid) && !received.contains(uuid))
+            .forEach(unseen::add);
+      }
+      received.addAll(each.receivedUuids());
+    }
+    return unseen;
   }
 
   /** Returns the host, with the port if only that tells it from the application. */

@@ -26,9 +26,17 @@ final class Differences {
 
   private Differences() {}
 
-  /** Returns one sentence for each difference. */
-  static List<String> of(Visit visit, RequestHeaders headers) {
-    Set<String> all = new LinkedHashSet<>(headers.differences());
+  /**
+   * Returns one sentence for each difference.
+   *
+   * @param ofHeaders those of headers and cookies
+   * @param delayed how many calls wait for one that they overlapped
+   */
+  static List<String> of(Visit visit, List<String> ofHeaders, int delayed) {
+    Set<String> all = new LinkedHashSet<>(ofHeaders);
+    if (delayed > 0) {
+      all.add("calls that wait for an earlier one, which they overlapped: " + delayed);
+    }
     visit.origins().stream()
         .filter(origin -> !LEGAL_ORIGIN.matcher(origin).matches())
         .forEach(origin -> all.add("the test needs a valid host instead of " + origin));

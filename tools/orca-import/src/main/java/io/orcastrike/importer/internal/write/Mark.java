@@ -22,6 +22,9 @@ public enum Mark {
   GUESSED(
       "newest of a list, perhaps of another visit",
       "ids taken from a list (right only while visits do not overlap)"),
+  MADE_UP(
+      "new in each visit, on the guess that the browser made it up",
+      "ids that are new in each visit (a guess; the browser seems to make them up)"),
   UNCHECKED(
       "only the status is checked",
       "writes whose content nothing checks (an error with status 200 can pass)");

@@ -36,6 +36,12 @@ final class Members {
 
       """;
 
+  private static final String ISO_MILLIS =
+      """
+        private static final DateTimeFormatter ISO_MILLIS =
+            new DateTimeFormatterBuilder().appendInstant(3).toFormatter();
+
+      """;
   private static final String PICK_ONLY =
       """
       distinct()
@@ -46,9 +52,14 @@ final class Members {
 
   private static final Map<Symbol, String> CONSTANTS =
       Map.of(
-          Symbol.LOGGED_IN, LOGGED_IN,
-          Symbol.NO_FORM_ERRORS, NO_FORM_ERRORS,
-          Symbol.NO_JSON_ERRORS, NO_JSON_ERRORS);
+          Symbol.ISO_MILLIS,
+          ISO_MILLIS,
+          Symbol.LOGGED_IN,
+          LOGGED_IN,
+          Symbol.NO_FORM_ERRORS,
+          NO_FORM_ERRORS,
+          Symbol.NO_JSON_ERRORS,
+          NO_JSON_ERRORS);
 
   private static final Map<Symbol, String> METHODS =
       Map.of(

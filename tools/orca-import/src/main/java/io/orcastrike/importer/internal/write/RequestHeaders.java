@@ -4,7 +4,10 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
 import io.orcastrike.importer.internal.read.Exchange;
+import io.orcastrike.importer.internal.read.Field;
 import io.orcastrike.importer.internal.read.Headers;
+import io.orcastrike.importer.internal.read.Responder;
+import io.orcastrike.importer.internal.read.Revalidations;
 import io.orcastrike.importer.internal.read.Visit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -59,9 +62,12 @@ final class RequestHeaders {
 
   RequestHeaders(Visit visit) {
     this.visit = visit;
+    // A browser records only some headers of a request that does not reach the network.
+    List<Exchange> complete =
+        visit.exchanges().stream().filter(each -> each.responder() == Responder.NETWORK).toList();
     for (String name : MAY_BE_DEFAULT) {
-      if (visit.exchanges().stream().allMatch(each -> each.headers().containsKey(name))) {
-        visit.exchanges().stream()
+      if (complete.stream().allMatch(each -> each.headers().containsKey(name))) {
+        complete.stream()
             .collect(groupingBy(each -> each.header(name), TreeMap::new, counting()))
             .entrySet()
             .stream()
@@ -111,8 +117,12 @@ final class RequestHeaders {
     return own;
   }
 
-  /** Describes the headers and cookies that the test leaves out. */
-  List<String> differences() {
+  /**
+   * Describes the headers and cookies that the test leaves out.
+   *
+   * @param traced the cookies that it sends in place of a script
+   */
+  List<String> differences(Set<Field> traced) {
     Set<String> names = new TreeSet<>();
     Set<String> cookies = new TreeSet<>();
     for (Exchange each : visit.exchanges()) {
@@ -120,7 +130,9 @@ final class RequestHeaders {
           .filter(name -> use(each, name) == Use.LEFT_OUT)
           .forEach(name -> names.add(name.toLowerCase(Locale.ROOT)));
       if (use(each, "Cookie") != Use.SENT) {
-        cookies.addAll(each.olderCookies());
+        each.scriptCookies().stream()
+            .filter(cookie -> !traced.contains(cookie))
+            .forEach(cookie -> cookies.add(cookie.name()));
       }
     }
     List<String> differences = new ArrayList<>();
@@ -142,7 +154,8 @@ final class RequestHeaders {
       return Use.AUTOMATIC;
     }
     if (List.of("connection: close", "accept-encoding: identity", "if-none-match: *")
-        .contains(key + ": " + value)) {
+            .contains(key + ": " + value)
+        || (request.isConditional() && Revalidations.VALIDATORS.containsKey(key))) {
       return Use.SENT;
     }
     if (NEVER_SENT.matcher(key).matches()

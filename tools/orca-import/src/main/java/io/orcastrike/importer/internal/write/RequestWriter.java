@@ -57,9 +57,10 @@ final class RequestWriter {
   }
 
   List<Call> headers() {
-    return headers.of(exchange).entrySet().stream()
-        .map(each -> header(each.getKey(), each.getValue()))
-        .toList();
+    List<Call> calls = new ArrayList<>();
+    headers.of(exchange).forEach((name, value) -> calls.add(header(name, value)));
+    values.scriptCookies().ifPresent(cookies -> calls.add(call("header", text("Cookie"), cookies)));
+    return List.copyOf(calls);
   }
 
   private Call header(String name, String value) {
@@ -77,7 +78,8 @@ final class RequestWriter {
     if (name.equals("Accept") && headers.repeatedAccept().equals(Optional.of(value))) {
       return Symbol.ACCEPT;
     }
-    boolean isConstant = name.matches("(?i)accept.*|user-agent|host|origin|content-.*");
+    boolean isConstant =
+        name.matches("(?i)accept.*|user-agent|host|origin|content-.*|x-requested-with");
     return isConstant ? text(value) : values.header(new Field(name, value));
   }
 
@@ -168,8 +170,9 @@ final class RequestWriter {
       Call content = form(Field.parse(text));
       return type.equals(Field.FORM) ? List.of(content) : List.of(header, content);
     }
-    return List.of(
-        body(bytes(isForm ? values.encodedFields(text) : values.content(text), body), type));
+    Expression content = isForm ? values.encodedFields(text) : values.content(text);
+    boolean isPlainText = body.isUtf8() && !type.matches("(?is).*charset=(?!\"?utf-8).*");
+    return List.of(body(isPlainText ? content : bytes(content, body), type));
   }
 
   /** Writes JSON as a format, with a placeholder for each key and value that varies. */

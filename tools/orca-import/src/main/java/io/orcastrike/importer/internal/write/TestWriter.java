@@ -81,7 +81,8 @@ public final class TestWriter {
       throw new IllegalArgumentException(
           "too many hosts and secrets for one Java method; record a shorter visit");
     }
-    this.differences = Differences.of(visit, headers);
+    this.differences =
+        Differences.of(visit, headers.differences(variables.cookies()), statements.delayedCalls());
     this.printer = new Printer(scope);
   }
 

@@ -1,11 +1,15 @@
 package io.orcastrike.importer.internal.write;
 
 import static io.orcastrike.importer.internal.code.Expression.number;
+import static io.orcastrike.importer.internal.code.Expression.text;
 import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.importer.internal.code.Escaping;
 import io.orcastrike.importer.internal.code.Expression;
+import io.orcastrike.importer.internal.code.Expression.Lambda;
 import io.orcastrike.importer.internal.code.Expression.Local;
+import io.orcastrike.importer.internal.code.Expression.Wrap;
+import io.orcastrike.importer.internal.code.Expression.Wrapped;
 import io.orcastrike.importer.internal.code.MethodSize;
 import io.orcastrike.importer.internal.code.Printer;
 import io.orcastrike.importer.internal.code.Symbol;
@@ -13,11 +17,13 @@ import io.orcastrike.importer.internal.correlate.CallValues;
 import io.orcastrike.importer.internal.correlate.Correlator;
 import io.orcastrike.importer.internal.correlate.Names;
 import io.orcastrike.importer.internal.correlate.Variables;
+import io.orcastrike.importer.internal.correlate.Variables.Declaration;
 import io.orcastrike.importer.internal.read.Exchange;
 import io.orcastrike.importer.internal.read.Visit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Writes the statements that repeat a visit.
@@ -27,17 +33,26 @@ import java.util.Optional;
 final class VisitWriter {
   private static final long MIN_PAUSE_MILLIS = 500;
 
-  /** A call, with the pause before it, the values that it sends, and what it lacks. */
-  private record Step(
-      Exchange exchange,
-      Optional<Expression> pause,
-      Expression call,
-      CallValues values,
-      Optional<String> missing,
-      Optional<String> unchecked) {}
+  private static final int MAX_NOUN_LENGTH = 40;
+
+  /** A call, with the comments that mark its doubtful values. */
+  private record Step(int index, Exchange exchange, Expression call, String marks) {}
+
+  /**
+   * Calls that are sent together, or a single one.
+   *
+   * @param pause comes before them
+   */
+  private record Batch(Optional<Expression> pause, List<Step> steps) {}
 
   private final Variables variables;
-  private final List<Step> steps = new ArrayList<>();
+  private final Actions actions;
+  private final List<Batch> batches = new ArrayList<>();
+
+  /** When the last of the calls before the latest batch ended. */
+  private long endedBefore;
+
+  private int delayedCalls;
 
   /**
    * Works out all calls before any is printed, since a later one adds variables to earlier ones.
@@ -47,34 +62,45 @@ final class VisitWriter {
   VisitWriter(Visit visit, RequestHeaders headers, Variables variables, boolean withResources) {
     this.variables = variables;
     MethodSize.requireRoom(visit.exchanges().size());
-    List<Optional<Expression>> pauses = pauses(visit);
-    Correlator correlator = new Correlator(visit.exchanges(), variables);
-    Actions actions = new Actions(visit);
+    this.actions = new Actions(visit);
+    this.endedBefore = visit.exchanges().getFirst().startedAt();
+    Correlator correlator = new Correlator(visit, variables);
     MethodSize size = new MethodSize();
     for (int i = 0; i < visit.exchanges().size(); i++) {
       Exchange exchange = visit.exchanges().get(i);
-      Optional<Expression> pause = pauses.get(i);
       CallValues values = correlator.valuesOf(i);
       CallWriter writer = new CallWriter(visit, i, headers, variables, values, actions);
       Expression call = writer.write(withResources);
-      pause.ifPresent(size::add);
       size.add(call);
-      steps.add(new Step(exchange, pause, call, values, writer.missing(), writer.unchecked()));
+      add(new Step(i, exchange, call, marks(exchange, writer, values)));
     }
-    for (int i = 0; i < steps.size(); i++) {
+    batches.forEach(each -> each.pause().ifPresent(size::add));
+    for (int i = 0; i < visit.exchanges().size(); i++) {
       variables.declarationsBefore(i).forEach(each -> size.add(each.value()));
+      variables.declarationsAfter(i).forEach(each -> size.add(each.value()));
     }
   }
 
-  /** Returns the pause before each call. */
-  private static List<Optional<Expression>> pauses(Visit visit) {
-    List<Optional<Expression>> pauses = new ArrayList<>();
-    long ended = visit.exchanges().getFirst().startedAt();
-    for (Exchange each : visit.exchanges()) {
-      pauses.add(pause(each.startedAt() - ended));
-      ended = Math.max(ended, each.endedAt());
+  /** A call joins the latest batch if it began before any answer to that, and needs none. */
+  private void add(Step step) {
+    long start = step.exchange().startedAt();
+    List<Step> latest = batches.isEmpty() ? List.of() : batches.getLast().steps();
+    if (latest.isEmpty()
+        || latest.stream().anyMatch(each -> each.exchange().answeredAt() <= start)
+        || variables.latestSource(step.call()) >= latest.getFirst().index()) {
+      endedBefore =
+          latest.stream()
+              .mapToLong(each -> each.exchange().endedAt())
+              .reduce(endedBefore, Math::max);
+      batches.add(new Batch(pause(start - endedBefore), new ArrayList<>()));
     }
-    return pauses;
+    batches.getLast().steps().add(step);
+    delayedCalls += start < endedBefore ? 1 : 0;
+  }
+
+  /** Returns how many calls wait for an earlier one, although the browser did not. */
+  int delayedCalls() {
+    return delayedCalls;
   }
 
   private static Optional<Expression> pause(long millis) {
@@ -92,29 +118,84 @@ final class VisitWriter {
     }
     differences.forEach(each -> lines.append(Escaping.lineComments(each)));
 
-    for (int i = 0; i < steps.size(); i++) {
-      Step step = steps.get(i);
-      variables.declarationsBefore(i).forEach(each -> lines.append(declaration(each, printer)));
-      step.pause().ifPresent(pause -> lines.append(printer.print(pause)).append(";\n"));
-      step.unchecked().map(Mark.UNCHECKED::comment).ifPresent(lines::append);
-      step.missing().map(Mark.MISSING::comment).ifPresent(lines::append);
-      lines.append(marks(Mark.NOT_FOUND, step.values().notFound(), step.exchange()));
-      lines.append(marks(Mark.AMBIGUOUS, step.values().ambiguous(), step.exchange()));
-      lines.append(marks(Mark.SEEN, step.values().seen(), step.exchange()));
-      lines.append(marks(Mark.GUESSED, step.values().guessed(), step.exchange()));
-      if (variables.keepsResponse(i)) {
-        lines.append("Response ").append(printer.print(variables.response(i))).append(" = ");
-      }
-      lines.append(printer.print(step.call())).append(";\n");
+    for (Batch batch : batches) {
+      List<Step> steps = batch.steps();
+      batch.pause().ifPresent(pause -> lines.append(printer.print(pause)).append(";\n"));
+      steps.forEach(
+          step -> lines.append(declarations(variables.declarationsBefore(step.index()), printer)));
+      steps.forEach(step -> lines.append(step.marks()));
+      lines.append(steps.size() == 1 ? alone(steps.getFirst(), printer) : together(steps, printer));
+      steps.forEach(
+          step -> lines.append(declarations(variables.declarationsAfter(step.index()), printer)));
     }
     return lines.toString();
   }
 
-  private String declaration(Variables.Declaration declaration, Printer printer) {
-    Local variable = declaration.variable();
-    String mark =
-        variables.guesses().contains(variable) ? Mark.GUESSED.comment(printer.print(variable)) : "";
-    return mark + printer.declaration(declaration.type(), variable, declaration.value()) + ";\n";
+  private String alone(Step step, Printer printer) {
+    String start =
+        variables.keepsResponse(step.index())
+            ? "Response %s = ".formatted(printer.print(variables.response(step.index())))
+            : "";
+    return start + printer.print(step.call()) + ";\n";
+  }
+
+  private String together(List<Step> steps, Printer printer) {
+    Expression name = text(name(steps));
+    Expression[] calls =
+        steps.stream()
+            .map(step -> new Wrapped(new Lambda(List.of(), step.call()), Wrap.ALWAYS))
+            .toArray(Expression[]::new);
+    Local responses = new Local("responses");
+    List<Declaration> kept = new ArrayList<>();
+    for (int i = 0; i < steps.size(); i++) {
+      int call = steps.get(i).index();
+      if (variables.keepsResponse(call)) {
+        kept.add(
+            new Declaration(
+                Symbol.RESPONSE_TYPE,
+                variables.response(call),
+                responses.invoke("get", number(i))));
+      }
+    }
+    if (kept.isEmpty()) {
+      Expression[] arguments =
+          Stream.concat(Stream.of(name), Stream.of(calls)).toArray(Expression[]::new);
+      return printer.print(Symbol.IT.invoke("inParallel", arguments)) + ";\n";
+    }
+    Expression all = Symbol.IT.invoke("inParallel", name, Symbol.LIST.invoke("of", calls));
+    kept.addFirst(new Declaration(Symbol.RESPONSE_LIST, responses, all));
+    return declarations(kept, printer);
+  }
+
+  /** Names a batch after its first call, as in "cart calls". */
+  private String name(List<Step> steps) {
+    Exchange first = steps.getFirst().exchange();
+    String noun = Names.noun(first.uri().getPath());
+    boolean isTelling = !noun.isEmpty() && noun.length() <= MAX_NOUN_LENGTH;
+    return actions.claim((isTelling ? noun : "parallel") + " calls", first);
+  }
+
+  private String declarations(List<Declaration> declarations, Printer printer) {
+    StringBuilder lines = new StringBuilder();
+    for (Declaration each : declarations) {
+      Local variable = each.variable();
+      if (variables.guesses().contains(variable)) {
+        lines.append(Mark.GUESSED.comment(printer.print(variable)));
+      } else if (variables.ownIds().contains(variable)) {
+        lines.append(Mark.MADE_UP.comment(printer.print(variable)));
+      }
+      lines.append(printer.declaration(each.type(), variable, each.value())).append(";\n");
+    }
+    return lines.toString();
+  }
+
+  private static String marks(Exchange request, CallWriter writer, CallValues values) {
+    return writer.unchecked().map(Mark.UNCHECKED::comment).orElse("")
+        + writer.missing().map(Mark.MISSING::comment).orElse("")
+        + marks(Mark.NOT_FOUND, values.notFound(), request)
+        + marks(Mark.AMBIGUOUS, values.ambiguous(), request)
+        + marks(Mark.SEEN, values.seen(), request)
+        + marks(Mark.GUESSED, values.guessed(), request);
   }
 
   private static String marks(Mark mark, List<String> values, Exchange request) {
