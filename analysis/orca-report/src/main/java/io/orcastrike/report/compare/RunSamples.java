@@ -95,7 +95,8 @@ final class RunSamples {
     }
     Stats step =
         stepsByScenario
-            .computeIfAbsent(key.scenario(), name -> StatsData.steps(name.map(run::scenario).orElse(run)))
+            .computeIfAbsent(
+                key.scenario(), name -> StatsData.steps(name.map(run::scenario).orElse(run)))
             .get(key.step().orElseThrow());
     return step == null ? StatsData.select(run, key) : step;
   }
