@@ -123,10 +123,12 @@ public interface Iteration {
    * @throws InterruptedException if the caller was interrupted, once all calls have ended
    * @throws Exception what the first call to fail has thrown, once all calls have ended
    */
+  @Experimental
   <T extends @Nullable Object> List<T> inParallel(String name, List<? extends Callable<T>> calls)
       throws Exception;
 
   /** Runs actions that return nothing; otherwise as {@link #inParallel(String, List)}. */
+  @Experimental
   default void inParallel(String name, Action... actions) throws Exception {
     inParallel(name, Stream.of(actions).map(Iteration::asCallable).toList());
   }

@@ -142,6 +142,7 @@ public final class Row {
    *     collection of such values
    * @throws UsageException if the value, or a part of it, has another type or is not finite
    */
+  @Experimental
   public Row with(String field, @Nullable Object value) {
     Map<String, String> all = new LinkedHashMap<>(fields);
     Set<String> json = new HashSet<>(jsonFields);

@@ -321,6 +321,7 @@ public final class HttpCall {
    * @throws IllegalArgumentException if that charset is unknown or lacks one of the characters, or
    *     if an {@code Optional} from a response of this iteration was joined to the text
    */
+  @Experimental
   public HttpCall body(String text, String type) {
     optionals.refuseIn(text, "body");
     Matcher named = CHARSET.matcher(type);

@@ -61,13 +61,13 @@ class HostileRecordingTest {
   private static final String SINGLE_PAGE =
       """
       POST http://a/in
-      200 | $JSON | ETag: $T | {"token": "Json-0123456789abcdef"}
+      200 | $JSON | {"token": "Json-0123456789abcdef"}
       GET http://a/(a)$U | _at: 10-90 | Cookie: a=$U%20Json-0123456789abcdef
-      200 | ETag: $T
+      200 | ETag: $U
       POST http://a/orders?$U=1797847200020&b=1797843600 | _at: 20-90 | $JSON | \
       {"$J id": "f081f74e-eed0-4382-88e5-42059f516123"}
       201 | $JSON | {"id": "f081f74e-eed0-4382-88e5-42059f516123"}
-      GET http://a/(a)$U | _at: 100-110 | If-None-Match: $T
+      GET http://a/(a)$U | _at: 100-110 | If-None-Match: $U
       304
       """;
 
