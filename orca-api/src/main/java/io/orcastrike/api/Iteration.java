@@ -108,7 +108,8 @@ public interface Iteration {
   /**
    * Runs calls at the same time, each on a virtual thread of its own, and waits for all of them.
    * They are timed together as one {@link #step}, which is the group around the steps that they
-   * make. A {@link #pause} within a call counts in that time. An empty list makes no step.
+   * make. Its time is that of the slowest call, without that call's {@link #pause}s. An empty list
+   * makes no step.
    *
    * <pre>{@code
    * List<Response> both =
@@ -295,8 +296,9 @@ public interface Iteration {
 
   /**
    * Waits to simulate think time, which is excluded from the times of the scenario and of the steps
-   * around it. On another thread, it is excluded only from that thread's steps. A busy drone ends a
-   * pause late, because it handles responses first. To wait for the target, use {@link #poll}.
+   * around it. On a thread that the body has started itself, it is excluded only from that thread's
+   * steps. A busy drone ends a pause late, because it handles responses first. To wait for the
+   * target, use {@link #poll}.
    *
    * <p>A run may multiply all pauses by a factor ({@code --pause-scale}), even by 0.
    */

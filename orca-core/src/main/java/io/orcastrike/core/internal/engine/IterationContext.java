@@ -31,9 +31,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Follows the threading rules of {@link Iteration}.
  */
 final class IterationContext implements Iteration {
-  /** The random numbers of a call of {@link #inParallel}, on its thread. */
-  private static final ScopedValue<SplittableRandom> RANDOM_OF_CALL = ScopedValue.newInstance();
-
   private final IterationState state;
   private final WorkloadRun workload;
   private final IterationSteps steps;
@@ -105,8 +102,9 @@ final class IterationContext implements Iteration {
 
   @Override
   public SplittableRandom random() {
-    if (!state.isOwnThread() && RANDOM_OF_CALL.isBound()) {
-      return RANDOM_OF_CALL.get();
+    ParallelCall call = state.isOwnThread() ? null : ParallelCall.current();
+    if (call != null) {
+      return call.random();
     }
     if (random == null) {
       random = new SplittableRandom(workload.schedule().seedOf(number()));
@@ -143,25 +141,9 @@ final class IterationContext implements Iteration {
     if (calls.isEmpty()) {
       return List.of();
     }
-    return steps.step(
-        name,
-        null,
-        () -> ParallelCalls.run(calls.stream().map(each -> forOtherThread(name, each)).toList()));
-  }
-
-  /** Returns a call that takes this thread's open step, and random numbers, to another thread. */
-  private <T extends @Nullable Object> Callable<T> forOtherThread(String group, Callable<T> call) {
-    SplittableRandom own = random().split();
-    Callable<T> inGroup =
-        steps.stepRecorder().insideOpenStep(() -> requireFinished(group, call.call()));
-    return () -> {
-      try {
-        return ScopedValue.where(RANDOM_OF_CALL, own).call(inGroup::call);
-      } catch (UsageException mistake) {
-        steps.recordError(null, mistake, false); // another call may have failed first
-        throw mistake;
-      }
-    };
+    List<Callable<T>> checked =
+        calls.stream().<Callable<T>>map(call -> () -> requireFinished(name, call.call())).toList();
+    return steps.step(name, null, () -> ParallelCalls.run(checked, steps, random()));
   }
 
   /** Rejects a result that would leave the time or the failure of a call unrecorded. */

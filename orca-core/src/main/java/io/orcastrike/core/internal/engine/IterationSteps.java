@@ -455,12 +455,28 @@ final class IterationSteps {
     if (state.isOwnThread()) {
       workload.inFlight().endPause();
       end = state.timer().endPause();
-      deferred.paused(end - begin);
     }
-    stepRecorder.paused(end - begin);
+    paused(end - begin);
     OpenStep open = stepRecorder.open();
     if (open != null) {
       open.resume(end);
     }
+  }
+
+  /** Takes a time that the calling thread has spent waiting as a pause. */
+  void leaveOut(long nanos) {
+    if (state.isOwnThread()) {
+      state.timer().add(nanos);
+    }
+    paused(nanos);
+  }
+
+  private void paused(long nanos) {
+    if (state.isOwnThread()) {
+      deferred.paused(nanos);
+    } else if (ParallelCall.current() instanceof ParallelCall call) {
+      call.paused(nanos);
+    }
+    stepRecorder.paused(nanos);
   }
 }

@@ -44,6 +44,11 @@ final class IterationTimer {
     return end;
   }
 
+  /** Adds a pause that is over. */
+  synchronized void add(long nanos) {
+    pausedNanos += nanos;
+  }
+
   /** Returns since when an iteration has run without a pause; empty during one. */
   OptionalLong busySince(long start) {
     return pausingSince != NOT_PAUSING

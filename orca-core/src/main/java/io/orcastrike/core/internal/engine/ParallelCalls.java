@@ -1,7 +1,9 @@
 package io.orcastrike.core.internal.engine;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
@@ -12,14 +14,26 @@ import org.jspecify.annotations.Nullable;
 final class ParallelCalls {
   private ParallelCalls() {}
 
-  /** Returns the results in the order of the calls, or throws what was thrown first. */
-  static <T extends @Nullable Object> List<T> run(List<Callable<T>> calls) throws Exception {
+  /**
+   * Returns the results in the order of the actions, or throws what was thrown first. The time by
+   * which their pauses have delayed the end counts as a pause of the caller.
+   */
+  static <T extends @Nullable Object> List<T> run(
+      List<Callable<T>> actions, IterationSteps steps, SplittableRandom random) throws Exception {
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
     Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
-    List<FutureTask<T>> tasks = calls.stream().map(each -> task(each, failures)).toList();
+    List<ParallelCall> calls = new ArrayList<>();
+    List<FutureTask<T>> tasks = new ArrayList<>();
+    for (Callable<T> action : actions) {
+      calls.add(new ParallelCall(random.split()));
+      tasks.add(task(calls.getLast().of(action, steps), failures));
+    }
     joinAll(tasks.stream().map(Thread.ofVirtual().name("orca-parallel")::start).toList());
+    steps.leaveOut(
+        calls.stream().mapToLong(ParallelCall::end).max().orElseThrow()
+            - calls.stream().mapToLong(ParallelCall::endWithoutPauses).max().orElseThrow());
     return switch (failures.peek()) {
       case null -> tasks.stream().map(FutureTask::resultNow).toList();
       case Exception first -> throw first;

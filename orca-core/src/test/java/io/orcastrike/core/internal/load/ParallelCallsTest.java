@@ -3,9 +3,11 @@ package io.orcastrike.core.internal.load;
 import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.LoadProfile.users;
 import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Plan;
@@ -194,5 +196,39 @@ class ParallelCallsTest {
   private static MetricsSnapshot once(Scenario body) {
     Plan plan = Plans.of(iterations(1), body);
     return Bench.started(plan).at(0).ended();
+  }
+
+  @Test
+  void takesAsLongAsTheSlowestCallWithoutItsPauses() {
+    CountDownLatch answer = new CountDownLatch(1);
+    CompletableFuture<Thread> slow = new CompletableFuture<>();
+    Iteration.Action waits =
+        () -> {
+          slow.complete(Thread.currentThread());
+          answer.await();
+        };
+    Bench run =
+        Bench.started(
+            Plans.of(
+                iterations(1),
+                it ->
+                    it.inParallel(
+                        "page",
+                        () -> it.inParallel("side", () -> it.pause(ofSeconds(9))),
+                        () -> it.step("cart", waits))));
+    run.at(0)
+        .until(
+            () ->
+                slow.isDone()
+                    && (run.hasLongPause() || run.clock.isAwaitedBeyond(run.t0, "orca-parallel")))
+        .at(2_000);
+    answer.countDown();
+    run.until(() -> !slow.join().isAlive());
+
+    assertThat(run.at(9_000).ended().series())
+        .extracting(
+            series -> series.key().step(), series -> series.times().max().orElseThrow() / 1_000_000)
+        .containsExactlyInAnyOrder(
+            tuple("", 2L), tuple("page", 2L), tuple("cart", 2L), tuple("side", 0L));
   }
 }
