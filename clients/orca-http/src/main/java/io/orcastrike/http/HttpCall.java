@@ -61,7 +61,7 @@ public final class HttpCall {
   /** The charset that a content type declares, unless it is UTF-8. */
   private static final Pattern CHARSET = Pattern.compile("(?i)(?<=charset=)(?!\"?utf-8)[^;]*");
 
-  private static final Pattern BROTLI = Pattern.compile("(?i)br\\s*(;.*)?");
+  private static final Pattern NOT_FOR_STREAMS = Pattern.compile("(?i)(br|zstd)\\s*(;.*)?");
   private static final String JSON = "application/json";
 
   private final Session session;
@@ -567,8 +567,9 @@ public final class HttpCall {
 
   /**
    * Sends the call, as {@link #send}, and returns its server-sent events. Checks see no body.
-   * {@link EventStream} says when the step ends. The call does not ask for Brotli, even if {@code
-   * Accept-Encoding} lists it, since the decoder would hold back events until the stream ends.
+   * {@link EventStream} says when the step ends. Even if {@code Accept-Encoding} lists them, the
+   * call asks neither for Brotli, whose decoder would hold back events until the stream ends, nor
+   * for Zstandard, which Orca cannot decode.
    *
    * @throws IOException also if the response is no event stream, unless {@link #acceptStatus}
    *     accepts it
@@ -577,7 +578,7 @@ public final class HttpCall {
       throws IOException, InterruptedException {
     headerIfAbsent("Accept", "text/event-stream");
     headerIfAbsent("Cache-Control", "no-cache");
-    refuseBrotli();
+    acceptOnlyStreamable();
     Route route = session.client().route(method, path);
     Call call = build(route, target(route, values), true);
     return new EventStream(call, session, defaults.json()).open(lateHeaders);
@@ -744,7 +745,7 @@ public final class HttpCall {
     return response -> new DecodedBody(response, request.call()).keep(session.settings().maxBody());
   }
 
-  private void refuseBrotli() {
+  private void acceptOnlyStreamable() {
     String name = "Accept-Encoding";
     List<String> asked =
         (DefaultHeaders.isAmong(headers, name) ? headers : session.headers().fields())
@@ -752,7 +753,8 @@ public final class HttpCall {
                 .filter(field -> field.is(name))
                 .flatMap(field -> Stream.of(field.value().split("\\s*,\\s*", -1)))
                 .toList();
-    List<String> others = asked.stream().filter(each -> !BROTLI.matcher(each).matches()).toList();
+    List<String> others =
+        asked.stream().filter(each -> !NOT_FOR_STREAMS.matcher(each).matches()).toList();
     if (others.size() < asked.size()) {
       headers = new ArrayList<>(headers);
       headers.removeIf(field -> field.is(name));

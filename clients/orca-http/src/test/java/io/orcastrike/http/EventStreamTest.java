@@ -611,7 +611,12 @@ class EventStreamTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
-      value = {"gzip, deflate, br|gzip, deflate", "BR;q=1.0,gzip|gzip", "br|identity", "gzip|gzip"})
+      value = {
+        "gzip, deflate, br, zstd|gzip, deflate",
+        "BR;q=1.0,gzip|gzip",
+        "br|identity",
+        "gzip|gzip"
+      })
   void doesNotAskForBrotli(String configured, String sent) throws Exception {
     serve("/s", "data: 1\n\n");
 

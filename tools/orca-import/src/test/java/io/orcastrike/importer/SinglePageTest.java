@@ -94,7 +94,7 @@ class SinglePageTest {
     TestFromRecording test =
         imported(
             """
-            GET /chart?from=%s&to=%s&accountId=%s&_=%s
+            GET /chart?from=%s&to=%s&phone=%s&_=%s
             200
             GET /logs?since=2026-12-21T09:59:00.000Z&until=%s000000&at=%s.000
             200
@@ -106,7 +106,7 @@ class SinglePageTest {
                 .formatted(
                     seconds - 3_600,
                     seconds,
-                    seconds - 99,
+                    seconds - 9_999,
                     NOW,
                     NOW,
                     seconds,
@@ -121,8 +121,8 @@ class SinglePageTest {
     assertThat(now).isBetween(before, after);
     assertThat(log.get(0))
         .isEqualTo(
-            "GET /chart?from=%s&to=%s&accountId=%s&_=%s 200",
-            now / 1_000 - 3_600, now / 1_000, seconds - 99, now);
+            "GET /chart?from=%s&to=%s&phone=%s&_=%s 200",
+            now / 1_000 - 3_600, now / 1_000, seconds - 9_999, now);
     long later = Long.parseLong(parameter(log.get(1), "at").replace(".", ""));
     assertThat(later).isBetween(now, after);
     assertThat(parameter(log.get(1), "until")).isEqualTo(later + "000000");
@@ -130,6 +130,54 @@ class SinglePageTest {
         .isEqualTo(later - 60_000);
     assertThat(Long.parseLong(log.get(2).split("[? ]", -1)[2])).isBetween(later, after);
     assertThat(log.get(3)).isEqualTo("GET /day?from=%s 200", NOW - 3_600_000);
+    assertThat(test.differences())
+        .containsExactly("times that move with the clock: _, at, from, since, to, until, value");
+  }
+
+  @Test
+  void repeatsAMadeUpValueWhereTheBrowserDid() throws Exception {
+    String dialogue =
+        """
+        PUT /drafts?name=%1$s | Idempotency-Key: $U
+        201
+        PUT /drafts/%1$s | _at: 100-110 | Idempotency-Key: $U
+        201
+        """;
+    TestFromRecording test = imported(dialogue.formatted(NOW));
+
+    List<String> log = visit(test, 1);
+
+    assertThat(log.getLast())
+        .isEqualTo("PUT /drafts/%s 201", parameter(log.getFirst(), "name"))
+        .doesNotContain("" + NOW);
+    assertThat(test.source()).containsOnlyOnce("randomUUID").doesNotContain(ID);
+  }
+
+  @Test
+  void waitsForAJobThatIsAskedForWithACacheBuster() throws Exception {
+    String dialogue =
+        """
+        GET /job?_=%s
+        200 | $JSON | {"state":"running"}
+        GET /job?_=%s | _at: 100-110
+        200 | $JSON | {"state":"done"}
+        """;
+
+    assertThat(visit(imported(dialogue.formatted(NOW, NOW + 100)), 1))
+        .hasSize(4)
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void tracesATokenInBase64WithinACookie() throws Exception {
+    String dialogue =
+        "POST /session\n"
+            + "200 | $JSON | {\"token\":\"a+$S/b==\"}\n"
+            + "GET /me | Cookie: auth=Bearer%20a%2B$S%2Fb%3D%3D\n"
+            + "200";
+
+    assertThat(visit(imported(dialogue), 1))
+        .endsWith("GET /me 200 auth=Bearer%20newToken%2F9876543210abcdef");
   }
 
   @Test

@@ -47,6 +47,9 @@ public final class CallValues {
   private static final Pattern ENCODED_UNIT =
       Pattern.compile("(?s)%[0-7]\\p{XDigit}|(?:%[89A-Fa-f]\\p{XDigit})++|.");
 
+  /** A token within a cookie, also in Base64. */
+  private static final Pattern COOKIE_WORD = Pattern.compile("[\\w+/.~-]{16,}+=*");
+
   private static final int MAX_SHOWN_LENGTH = 60;
 
   static final Expression RANDOM_UUID = Symbol.UUID.invoke("randomUUID").invoke("toString");
@@ -160,7 +163,7 @@ public final class CallValues {
   /** Returns the value of a header. A request gets a new id, unless a response supplied it. */
   public Expression header(Field header) {
     return REQUEST_ID.matcher(header.name() + ": " + header.value()).matches()
-        ? find(header).orElse(RANDOM_UUID)
+        ? find(header).orElseGet(() -> correlator.fresh(call, header, RANDOM_UUID))
         : string(header, false);
   }
 
@@ -185,8 +188,13 @@ public final class CallValues {
         .or(() -> isGuessedVersion(field) ? correlator.hiddenField(call, field) : Optional.empty())
         .or(() -> find(field))
         .or(() -> correlator.hiddenField(call, field))
-        .or(() -> times.of(value))
+        .or(() -> times.of(value).map(time -> moved(field, time)))
         .orElseGet(() -> isRepeatedSecret || Secrets.isKey(field) ? secret(field) : embed(field));
+  }
+
+  private Expression moved(Field field, Expression time) {
+    variables.addTime(field.name());
+    return correlator.fresh(call, field, time);
   }
 
   /** A single hidden id may be a list with one entry, but a version is that of the page. */
@@ -233,13 +241,27 @@ public final class CallValues {
         correlator
             .variable(call, cookie)
             .or(() -> correlator.variable(call, decoded).map(CallValues::urlEncoded));
-    if (whole.isPresent()
-        || Secrets.candidates(decoded.value()).stream()
-            .allMatch(part -> correlator.variable(call, part.field()).isEmpty())) {
+    List<Span> words =
+        COOKIE_WORD
+            .matcher(decoded.value())
+            .results()
+            .map(word -> new Span(new Field("token", word.group()), word.start(), word.end()))
+            .toList();
+    List<Replacement> parts = new ArrayList<>();
+    BitSet taken = new BitSet();
+    if (whole.isEmpty()) {
+      replace(words, word -> correlator.variable(call, word), taken, parts);
+      replace(
+          Secrets.candidates(decoded.value()),
+          word -> correlator.variable(call, word),
+          taken,
+          parts);
+    }
+    if (parts.isEmpty()) {
       return whole;
     }
     TextBuilder text = new TextBuilder();
-    embedEncoded(cookie.name(), cookie.value(), text);
+    embedEncoded(cookie.value(), replacements(decoded, taken, parts), text);
     return Optional.of(text.build());
   }
 
@@ -279,10 +301,15 @@ public final class CallValues {
 
   /** Appends a URL-encoded value, in which the text around the variables stays as it is. */
   private void embedEncoded(String name, String encoded, TextBuilder text) {
+    embedEncoded(encoded, replacements(new Field(name, Field.decode(encoded))), text);
+  }
+
+  private static void embedEncoded(
+      String encoded, List<Replacement> replacements, TextBuilder text) {
     String decoded = Field.decode(encoded);
     Matcher unit = ENCODED_UNIT.matcher(encoded);
     int at = 0; // in the decoded value
-    for (Replacement each : replacements(new Field(name, decoded))) {
+    for (Replacement each : replacements) {
       while (at < each.span().to() && unit.find()) {
         if (at < each.span().from()) {
           text.append(unit.group());
@@ -304,8 +331,11 @@ public final class CallValues {
 
   /** Returns the parts of a value that vary, in order. A credential wins over a token within it. */
   private List<Replacement> replacements(Field whole) {
-    List<Replacement> all = new ArrayList<>();
-    BitSet taken = new BitSet();
+    return replacements(whole, new BitSet(), new ArrayList<>());
+  }
+
+  /** Adds the other parts that vary to those that have taken their places. */
+  private List<Replacement> replacements(Field whole, BitSet taken, List<Replacement> all) {
     replace(Secrets.candidates(whole.value()), this::credential, taken, all);
     replace(Tokens.of(whole), this::token, taken, all);
     all.sort(Comparator.comparingInt(each -> each.span().from()));

@@ -36,6 +36,9 @@ public final class Correlator {
   /** A generated value is the same thing wherever it recurs, which a short id need not be. */
   private final Map<String, Local> generated = new HashMap<>();
 
+  /** The last call that sends each value in its URL or as a header. */
+  private final Map<String, Integer> lastSentBy = new HashMap<>();
+
   /** Creates a correlator that adds to these variables. */
   public Correlator(Visit visit, Variables variables) {
     this.exchanges = visit.exchanges();
@@ -45,6 +48,18 @@ public final class Correlator {
     this.ids = new Ids(exchanges, passwords.logins());
     this.finders = exchanges.stream().map(ValueFinder::new).toList();
     this.seen = new SeenValues(exchanges);
+    for (int i = 0; i < exchanges.size(); i++) {
+      Exchange each = exchanges.get(i);
+      for (Field field : each.query()) {
+        lastSentBy.put(field.value(), i);
+      }
+      for (String value : each.uri().getPath().split("/", -1)) {
+        lastSentBy.put(value, i);
+      }
+      for (String value : each.headers().values()) {
+        lastSentBy.put(value, i);
+      }
+    }
   }
 
   /** Starts on the values of a call. Calls must be taken in order. */
@@ -86,6 +101,14 @@ public final class Correlator {
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns a value that the test makes up, in a variable if a later call sends it again. */
+  Expression fresh(int call, Field recorded, Expression value) {
+    return lastSentBy.getOrDefault(recorded.value(), call) > call
+        ? generated.computeIfAbsent(
+            recorded.value(), _ -> variables.fresh(call, recorded.name(), value))
+        : value;
   }
 
   /** Returns the calls before one, the latest first, but last those that had no answer by then. */

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,13 @@ final class QueryTimes {
   private static final Pattern EPOCH = Pattern.compile("\\d{10}(\\.\\d{1,9}|(\\d{3}){0,3})");
 
   private static final Pattern ISO = Pattern.compile("\\d{4}-[\\d-]{5}T[\\d:]{8}(\\.\\d{3})?Z");
+
+  /** A phone number or an invoice's may look like a time, too. Matches {@link Secrets#words}. */
+  private static final Pattern END_OF_RANGE =
+      Pattern.compile(
+          ".* (from|to|start|begin|end|since|until|after|before|min|max|gte?|lte?)(time|date)?("
+              + " .*)?");
+
   private static final int SECONDS_DIGITS = 10;
   private static final int MILLIS_DIGITS = 13;
 
@@ -57,18 +65,23 @@ final class QueryTimes {
    */
   QueryTimes(Exchange call, long visitStart, Supplier<Expression> declareNow) {
     this.declareNow = declareNow;
-    long sent = call.startedAt();
+    long sent = call.poll() == null ? call.startedAt() : call.endedAt(); // a poll has its last URL
+    LongPredicate isInVisit =
+        time -> time >= visitStart - ROUNDING_MILLIS && time <= sent + ROUNDING_MILLIS;
     Map<String, Long> times = new HashMap<>();
     for (Field field : call.query()) {
       String value =
           field.value().isEmpty() ? field.name() : field.value(); // as in "?1799421019221"
-      long limit = Names.identifies(field.name()) ? NOW_MILLIS : MAX_RANGE_MILLIS;
+      boolean isEnd =
+          END_OF_RANGE.matcher(Secrets.words(field.name())).matches()
+              && !Names.identifies(field.name());
       parse(value)
-          .filter(time -> Math.abs(time - sent) <= limit)
+          .filter(
+              time -> isInVisit.test(time) || (isEnd && Math.abs(time - sent) <= MAX_RANGE_MILLIS))
           .ifPresent(time -> times.put(value, time));
     }
     times.values().stream()
-        .filter(time -> time >= visitStart - ROUNDING_MILLIS && time <= sent + ROUNDING_MILLIS)
+        .filter(isInVisit::test)
         .min(Comparator.comparingLong(time -> Math.abs(time - sent)))
         .map(nearest -> Math.abs(nearest - sent) <= NOW_MILLIS ? nearest : sent)
         .ifPresent(then -> times.forEach((value, time) -> millisAgo.put(value, then - time)));

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -47,6 +48,7 @@ public final class Variables {
   private final Set<Local> guesses = new HashSet<>();
   private final Set<Local> ownIds = new HashSet<>();
   private final Set<Field> cookies = new HashSet<>();
+  private final Set<String> times = new TreeSet<>();
 
   /** The latest call whose response each variable needs. */
   private final Map<Local, Integer> sources = new HashMap<>();
@@ -139,9 +141,14 @@ public final class Variables {
     return add(declarationsBefore, call, Symbol.INSTANT, "now", Symbol.INSTANT.invoke("now"));
   }
 
+  /** Declares a variable for a string that the test makes up for a call. */
+  Local fresh(int call, String name, Expression value) {
+    return add(declarationsBefore, call, Symbol.STRING, name, value);
+  }
+
   /** Declares a variable for an id that the test makes up for a call. */
   Local ownId(int call, String name) {
-    Local id = add(declarationsBefore, call, Symbol.STRING, name, CallValues.RANDOM_UUID);
+    Local id = fresh(call, name, CallValues.RANDOM_UUID);
     ownIds.add(id);
     return id;
   }
@@ -177,6 +184,15 @@ public final class Variables {
   /** Returns the recorded cookies that the test sends in place of a script. */
   public Set<Field> cookies() {
     return Collections.unmodifiableSet(cookies);
+  }
+
+  /** Returns the names of the fields whose times move with the clock. */
+  public Set<String> times() {
+    return Collections.unmodifiableSet(times);
+  }
+
+  void addTime(String name) {
+    times.add(name);
   }
 
   void addCookie(Field cookie) {

@@ -22,6 +22,9 @@ final class NetworkCalls {
   /** A worker may answer from its cache, and renew that just afterwards. */
   private static final long RENEWAL_MILLIS = 1_000;
 
+  private static final String BY_WORKER =
+      "a service worker answered it; delete the call if your server did not get it";
+
   private record Key(String method, String address) {
     static Key of(Exchange call) {
       return new Key(call.method(), call.address());
@@ -53,9 +56,13 @@ final class NetworkCalls {
       if (each.responder() == Responder.NETWORK) {
         calls.add(each);
       } else if (!isCopy(each, showsWorker)) {
-        calls.add(each.withDifference("a service worker answered it, perhaps without the server"));
+        calls.add(each.withDifference(BY_WORKER));
       } else if (sent.add(Key.of(each))) {
-        calls.add(each.withDifference("a cache answered it; the test sends it once"));
+        calls.add(
+            each.withDifference(
+                each.responder() == Responder.WORKER
+                    ? BY_WORKER
+                    : "a cache answered it; the test sends it once"));
       } else if (!each.isStatic()) {
         leftOut.merge("calls that a cache answered", 1, Integer::sum);
       }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Tells the recorded application from third parties. */
 final class Origins {
@@ -35,7 +36,11 @@ final class Origins {
     Set<String> own = new LinkedHashSet<>(List.of(target.get()));
     start.ifPresent(chain -> chain.forEach(each -> own.add(each.origin())));
     for (Exchange each : all) {
-      if (hosts.contains(Exchange.host(each.uri()))
+      if (Stream.of(
+                  Exchange.host(each.uri()),
+                  String.valueOf(each.uri().getRawAuthority()),
+                  each.origin())
+              .anyMatch(hosts::contains)
           || (isTopPage(each) && isWithin(each, target.get()))) {
         own.add(each.origin());
       }

@@ -7,6 +7,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the requests that were repeated until their response changed. */
@@ -14,6 +15,11 @@ final class PollFinder {
   private static final long MIN_INTERVAL_MILLIS = 100;
   private static final long MIN_TIMEOUT_SECONDS = 60;
   private static final int TIMEOUT_FACTOR = 5;
+
+  /** A time under any other name may be a position in a list. */
+  private static final Pattern CACHE_BUSTER =
+      Pattern.compile(
+          "(?i)(?<=[?&])((_+|_?t|ts|timestamp|cb|\\w*(cache|bust)\\w*)=)?\\d{10}(\\d{3})?(?=&|$)");
 
   private final IdentityHashMap<Exchange, List<Poll.Condition>> parsed = new IdentityHashMap<>();
 
@@ -66,8 +72,12 @@ final class PollFinder {
   private static boolean isRepeated(Exchange first, Exchange next) {
     return first.method().equals("GET")
         && next.method().equals("GET")
-        && first.uri().equals(next.uri())
+        && withoutCacheBuster(first).equals(withoutCacheBuster(next))
         && next.status() < 400;
+  }
+
+  private static String withoutCacheBuster(Exchange call) {
+    return CACHE_BUSTER.matcher(call.uri().toString()).replaceAll("");
   }
 
   private static Exchange asPoll(List<Exchange> attempts, Poll.Condition condition) {

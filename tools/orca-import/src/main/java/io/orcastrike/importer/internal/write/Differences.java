@@ -1,6 +1,7 @@
 package io.orcastrike.importer.internal.write;
 
 import io.orcastrike.importer.internal.correlate.Names;
+import io.orcastrike.importer.internal.correlate.Variables;
 import io.orcastrike.importer.internal.read.Exchange;
 import io.orcastrike.importer.internal.read.RecordedBody;
 import io.orcastrike.importer.internal.read.RecordedBody.InFile;
@@ -29,14 +30,21 @@ final class Differences {
   /**
    * Returns one sentence for each difference.
    *
-   * @param ofHeaders those of headers and cookies
-   * @param delayed how many calls wait for one that they overlapped
+   * @param ofTiming those in when the calls are sent
    */
-  static List<String> of(Visit visit, List<String> ofHeaders, int delayed) {
-    Set<String> all = new LinkedHashSet<>(ofHeaders);
-    if (delayed > 0) {
-      all.add("calls that wait for an earlier one, which they overlapped: " + delayed);
+  static List<String> of(
+      Visit visit, RequestHeaders headers, Variables variables, List<String> ofTiming) {
+    Set<String> all = new LinkedHashSet<>(headers.differences(variables.cookies()));
+    if (visit.isSanitized()
+        && visit.exchanges().stream()
+            .anyMatch(each -> each.headers().containsKey("Authorization"))) {
+      all.add(
+          "Authorization is a guess: calls that get JSON send the token of an earlier response");
     }
+    if (!variables.times().isEmpty()) {
+      all.add("times that move with the clock: " + String.join(", ", variables.times()));
+    }
+    all.addAll(ofTiming);
     visit.origins().stream()
         .filter(origin -> !LEGAL_ORIGIN.matcher(origin).matches())
         .forEach(origin -> all.add("the test needs a valid host instead of " + origin));

@@ -81,8 +81,7 @@ public final class TestWriter {
       throw new IllegalArgumentException(
           "too many hosts and secrets for one Java method; record a shorter visit");
     }
-    this.differences =
-        Differences.of(visit, headers.differences(variables.cookies()), statements.delayedCalls());
+    this.differences = Differences.of(visit, headers, variables, statements.differences());
     this.printer = new Printer(scope);
   }
 

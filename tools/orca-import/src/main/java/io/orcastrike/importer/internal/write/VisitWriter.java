@@ -22,7 +22,9 @@ import io.orcastrike.importer.internal.read.Exchange;
 import io.orcastrike.importer.internal.read.Visit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -52,7 +54,8 @@ final class VisitWriter {
   /** When the last of the calls before the latest batch ended. */
   private long endedBefore;
 
-  private int delayedCalls;
+  /** How many calls are sent at another time than recorded, by the reason. */
+  private final Map<String, Integer> moved = new TreeMap<>();
 
   /**
    * Works out all calls before any is printed, since a later one adds variables to earlier ones.
@@ -95,12 +98,17 @@ final class VisitWriter {
       batches.add(new Batch(pause(start - endedBefore), new ArrayList<>()));
     }
     batches.getLast().steps().add(step);
-    delayedCalls += start < endedBefore ? 1 : 0;
+    if (start < endedBefore) {
+      moved.merge("calls that wait for an earlier one, which they overlapped", 1, Integer::sum);
+    } else if (start - batches.getLast().steps().getFirst().exchange().startedAt()
+        >= MIN_PAUSE_MILLIS) {
+      moved.merge("calls that are sent early, with one that they overlapped", 1, Integer::sum);
+    }
   }
 
-  /** Returns how many calls wait for an earlier one, although the browser did not. */
-  int delayedCalls() {
-    return delayedCalls;
+  /** Describes how the order of the calls differs from the recording. */
+  List<String> differences() {
+    return moved.entrySet().stream().map(each -> each.getKey() + ": " + each.getValue()).toList();
   }
 
   private static Optional<Expression> pause(long millis) {
