@@ -153,7 +153,7 @@ public final class Row {
     } else {
       json.add(field);
     }
-    return new Row(all, json, null, advice);
+    return new Row(all, json, place, advice);
   }
 
   /** Returns the row's spelling of a name, or the name itself if no single field matches it. */

@@ -44,8 +44,8 @@ final class IterationContext implements Iteration {
   /** Caches the rows requested, so that asking again does not advance a per-drone feeder. */
   private @Nullable Map<Feeder<?>, Object> rows;
 
-  /** Whether the iteration's own thread is in a poll. */
-  private volatile boolean polling;
+  /** How many polls the iteration's own thread and its parallel calls are in. Guarded by this. */
+  private int polls;
 
   IterationContext(
       IterationState state,
@@ -62,8 +62,12 @@ final class IterationContext implements Iteration {
     this.thinkTime = thinkTime;
   }
 
-  boolean isPolling() {
-    return polling;
+  synchronized boolean isPolling() {
+    return polls > 0;
+  }
+
+  private synchronized void addPolls(int count) {
+    polls += count;
   }
 
   @Override
@@ -169,14 +173,12 @@ final class IterationContext implements Iteration {
       throws Exception {
     Polling poll = new Polling(workload.clock(), steps.stepRecorder(), name, interval, timeout);
     Callable<T> loop = () -> poll.run(attempt, until, state::hasEnded);
-    if (!state.isOwnThread() || polling) {
-      return steps.step(name, SeriesKey.Kind.GROUP, loop);
-    }
-    polling = true;
+    int count = state.isOwnThread() || ParallelCall.isOf(state) ? 1 : 0;
+    addPolls(count);
     try {
       return steps.step(name, SeriesKey.Kind.GROUP, loop);
     } finally {
-      polling = false;
+      addPolls(-count);
     }
   }
 

@@ -141,7 +141,7 @@ final class IterationState {
   void beforeStep() throws InterruptedException {
     if (state.get() == State.CUT_OFF && isOwnThread() && isUnwinding) {
       Thread.interrupted();
-    } else if (state.get() == State.ABORTED && isOwnThread()) {
+    } else if (state.get() == State.ABORTED && (isOwnThread() || ParallelCall.isOf(this))) {
       clock.sleepUntil(clock.nanos() + REFUSAL);
       throw new InterruptedException("the iteration has ended");
     }

@@ -134,7 +134,10 @@ final class IterationSteps {
   /** Rejects a step, request or phase that another iteration makes in the name of this one. */
   private void requireNotKept(String name) {
     state.user().requireCurrent(state.number(), name);
-    if (state.hasEnded() && !state.isOwnThread() && workload.inFlight().ownsCurrentThread()) {
+    if (state.hasEnded()
+        && !state.isOwnThread()
+        && !ParallelCall.isOf(state)
+        && (ParallelCall.current() != null || workload.inFlight().ownsCurrentThread())) {
       throw User.keptIteration(name);
     }
   }

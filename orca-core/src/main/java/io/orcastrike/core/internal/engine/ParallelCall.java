@@ -13,11 +13,13 @@ import org.jspecify.annotations.Nullable;
 final class ParallelCall {
   private static final ScopedValue<ParallelCall> CURRENT = ScopedValue.newInstance();
 
+  private final IterationSteps steps;
   private final SplittableRandom random;
   private long paused;
   private long end;
 
-  ParallelCall(SplittableRandom random) {
+  ParallelCall(IterationSteps steps, SplittableRandom random) {
+    this.steps = steps;
     this.random = random;
   }
 
@@ -26,8 +28,13 @@ final class ParallelCall {
     return CURRENT.isBound() ? CURRENT.get() : null;
   }
 
+  /** Tells whether this thread runs a call of that iteration. */
+  static boolean isOf(IterationState iteration) {
+    return current() instanceof ParallelCall call && call.steps.state().equals(iteration);
+  }
+
   /** Returns what runs the action on another thread, inside the open step of this one. */
-  <T extends @Nullable Object> Callable<T> of(Callable<T> action, IterationSteps steps) {
+  <T extends @Nullable Object> Callable<T> of(Callable<T> action) {
     Callable<T> inGroup = steps.stepRecorder().insideOpenStep(action);
     return () -> {
       try {

@@ -27,8 +27,8 @@ final class ParallelCalls {
     List<ParallelCall> calls = new ArrayList<>();
     List<FutureTask<T>> tasks = new ArrayList<>();
     for (Callable<T> action : actions) {
-      calls.add(new ParallelCall(random.split()));
-      tasks.add(task(calls.getLast().of(action, steps), failures));
+      calls.add(new ParallelCall(steps, random.split()));
+      tasks.add(task(calls.getLast().of(action), failures));
     }
     joinAll(tasks.stream().map(Thread.ofVirtual().name("orca-parallel")::start).toList());
     steps.leaveOut(

@@ -74,6 +74,10 @@ public final class StepRecorder {
       innermost.compute(Thread.currentThread(), (_, _) -> step);
     }
 
+    synchronized List<OpenStep> allOpen() {
+      return innermost.values().stream().flatMap(StepRecorder::stack).toList();
+    }
+
     synchronized void add(OpenStep step) {
       ended.add(step);
     }
@@ -294,9 +298,11 @@ public final class StepRecorder {
     return others;
   }
 
-  /** Returns the iteration's own open poll, if it is {@linkplain Grace#isOverdue overdue}. */
+  /** Returns an open poll that is {@linkplain Grace#isOverdue overdue}, on any thread. */
   public Optional<OpenStep> overduePoll(long now) {
-    return stack(openOnOwner())
+    OtherThreads beside = others;
+    return Stream.concat(
+            stack(openOnOwner()), beside == null ? Stream.empty() : beside.allOpen().stream())
         .filter(each -> each.role() == Role.POLL)
         .filter(poll -> Grace.isOverdue(now - poll.begin(), poll.step().longestSuccess()))
         .findFirst();
@@ -329,8 +335,8 @@ public final class StepRecorder {
     Stream<OpenStep> own = stack(openOnOwner());
     OtherThreads beside = others();
     synchronized (beside) {
-      Stream<OpenStep> ofOthers = beside.innermost.values().stream().flatMap(StepRecorder::stack);
-      return ended.recorded(beside.ended, Stream.concat(own, ofOthers).toList(), iteration, mask);
+      return ended.recorded(
+          beside.ended, Stream.concat(own, beside.allOpen().stream()).toList(), iteration, mask);
     }
   }
 }

@@ -1,7 +1,9 @@
 package io.orcastrike.core.internal.load;
 
+import static io.orcastrike.api.LoadProfile.arrivalRate;
 import static io.orcastrike.api.LoadProfile.iterations;
 import static io.orcastrike.api.LoadProfile.users;
+import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -230,5 +232,44 @@ class ParallelCallsTest {
             series -> series.key().step(), series -> series.times().max().orElseThrow() / 1_000_000)
         .containsExactlyInAnyOrder(
             tuple("", 2L), tuple("page", 2L), tuple("cart", 2L), tuple("side", 0L));
+  }
+
+  @Test
+  void rejectsAnIterationThatWasKept() {
+    Scenario keeps =
+        it -> {
+          Iteration first = it.userState("kept", () -> it);
+          it.inParallel("page", () -> first.step("cart", () -> 1));
+        };
+
+    MetricsSnapshot run = Bench.started(Plans.of(iterations(2).users(1), keeps)).at(0).ended();
+
+    assertThat(run.errors().toString()).contains("belongs to an iteration that has ended");
+  }
+
+  @Test
+  void failsAPollThatIsCutOffAfterFarLongerThanAnyThatSucceeded() {
+    AtomicInteger attempts = new AtomicInteger();
+    Scenario waits =
+        it -> {
+          it.inParallel(
+              "page",
+              () ->
+                  it.poll(
+                      "job", ofSeconds(1), ofMinutes(5), attempts::incrementAndGet, n -> n == 2));
+          it.inParallel(
+              "page", () -> it.poll("job", ofMinutes(1), ofMinutes(5), () -> 1, _ -> false));
+        };
+    Bench bench =
+        Bench.started(
+            Plans.of(arrivalRate(perSecond(1)).hold(ofSeconds(1)).grace(ofSeconds(5)), waits));
+
+    bench.at(0).until(() -> bench.clock.isAwaitedBeyond(bench.t0, "orca-parallel"));
+    bench.at(1_000).until(bench.load::isStopped);
+    bench.until(
+        () -> bench.clock.isAwaitedBeyond(bench.t0 + 60_000 * Bench.MILLI, "orca-parallel"));
+
+    assertThat(JourneyTest.texts(bench.at(6_000).ended()))
+        .contains("ITERATION / FAILED 1", "GROUP page/job FAILED 1");
   }
 }
