@@ -77,6 +77,8 @@ class SinglePageTest {
         "POST /orders | $JSON | {\"orderId\":\"$U\"}\n409 | $JSON | {\"orderId\":\"$U\"}",
         "POST /track | $JSON | {\"id\":\"$U\"}\n200 | $JSON | {\"id\":\"$U\"}",
         "POST /events | Content-Type: text/plain | project $U\n201",
+        "POST /subprojects | $JSON | {\"projectId\":\"$U\"}\n201",
+        "POST /favorites | $JSON | {\"id\":\"$U\"}\n201 | $JSON | {\"id\":17}",
         "PUT /orders/$U\n200",
         "GET /projects/$U\n404\nPUT /projects/$U\n201",
         "GET /app.js\n200 | const project = '$U'\nPOST /projects | $JSON | {\"id\":\"$U\"}\n201"
@@ -178,6 +180,32 @@ class SinglePageTest {
 
     assertThat(visit(imported(dialogue), 1))
         .endsWith("GET /me 200 auth=Bearer%20newToken%2F9876543210abcdef");
+  }
+
+  @Test
+  void leavesOutACookieThatHasASecretBesideATracedId() throws Exception {
+    TestFromRecording test =
+        imported("GET /me\n200 | $JSON | {\"id\":\"$U\"}\nGET /cart | Cookie: remember=$U:$S\n200");
+
+    assertThat(test.source()).doesNotContain("0ldSession");
+    assertThat(test.differences()).singleElement().asString().endsWith(": remember");
+  }
+
+  @Test
+  void keepsTimesThatAreIdsOrPositions() throws Exception {
+    String dialogue =
+        """
+        POST /todos | $JSON | {"id":%1$s}
+        204
+        DELETE /todos?id=%1$s
+        204
+        GET /messages?ts=1700000000
+        200 | $JSON | {"hasMore":true}
+        GET /messages?ts=1690000000
+        200 | $JSON | {"hasMore":false}
+        """;
+
+    assertThat(imported(dialogue.formatted(NOW)).source()).doesNotContain("Instant", "poll");
   }
 
   @Test

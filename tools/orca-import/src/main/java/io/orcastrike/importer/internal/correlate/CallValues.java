@@ -234,34 +234,40 @@ public final class CallValues {
     return separator.isEmpty() ? Optional.empty() : Optional.of(header.build());
   }
 
-  /** A script may encode the value, or put it into a longer text. */
+  /**
+   * A script may encode the value, or put it into a longer text. Such a text is left out if it has
+   * another token too, which may be a secret.
+   */
   private Optional<Expression> traced(Field cookie) {
     Field decoded = new Field(cookie.name(), Field.decode(cookie.value()));
     Optional<Expression> whole =
         correlator
             .variable(call, cookie)
             .or(() -> correlator.variable(call, decoded).map(CallValues::urlEncoded));
-    List<Span> words =
-        COOKIE_WORD
-            .matcher(decoded.value())
-            .results()
-            .map(word -> new Span(new Field("token", word.group()), word.start(), word.end()))
+    if (whole.isPresent()) {
+      return whole;
+    }
+    List<Span> tokens =
+        Stream.concat(
+                COOKIE_WORD
+                    .matcher(decoded.value())
+                    .results()
+                    .filter(word -> Tokens.isGenerated(word.group()))
+                    .map(
+                        word ->
+                            new Span(new Field("token", word.group()), word.start(), word.end())),
+                Secrets.candidates(decoded.value()).stream())
             .toList();
     List<Replacement> parts = new ArrayList<>();
     BitSet taken = new BitSet();
-    if (whole.isEmpty()) {
-      replace(words, word -> correlator.variable(call, word), taken, parts);
-      replace(
-          Secrets.candidates(decoded.value()),
-          word -> correlator.variable(call, word),
-          taken,
-          parts);
+    replace(tokens, token -> correlator.variable(call, token), taken, parts);
+    if (parts.isEmpty()
+        || tokens.stream().anyMatch(each -> taken.get(each.from(), each.to()).isEmpty())) {
+      return Optional.empty();
     }
-    if (parts.isEmpty()) {
-      return whole;
-    }
+    parts.sort(Comparator.comparingInt(each -> each.span().from()));
     TextBuilder text = new TextBuilder();
-    embedEncoded(cookie.value(), replacements(decoded, taken, parts), text);
+    embedEncoded(cookie.value(), parts, text);
     return Optional.of(text.build());
   }
 
@@ -331,11 +337,8 @@ public final class CallValues {
 
   /** Returns the parts of a value that vary, in order. A credential wins over a token within it. */
   private List<Replacement> replacements(Field whole) {
-    return replacements(whole, new BitSet(), new ArrayList<>());
-  }
-
-  /** Adds the other parts that vary to those that have taken their places. */
-  private List<Replacement> replacements(Field whole, BitSet taken, List<Replacement> all) {
+    List<Replacement> all = new ArrayList<>();
+    BitSet taken = new BitSet();
     replace(Secrets.candidates(whole.value()), this::credential, taken, all);
     replace(Tokens.of(whole), this::token, taken, all);
     all.sort(Comparator.comparingInt(each -> each.span().from()));

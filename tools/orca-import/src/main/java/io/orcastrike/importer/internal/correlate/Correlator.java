@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
@@ -35,6 +36,9 @@ public final class Correlator {
 
   /** A generated value is the same thing wherever it recurs, which a short id need not be. */
   private final Map<String, Local> generated = new HashMap<>();
+
+  /** For each value that was searched for, the call before which no response has it. */
+  private final Map<String, Integer> searchedBefore = new HashMap<>();
 
   /** The last call that sends each value in its URL or as a header. */
   private final Map<String, Integer> lastSentBy = new HashMap<>();
@@ -67,7 +71,7 @@ public final class Correlator {
     Exchange exchange = exchanges.get(call);
     ownIds.of(exchange).forEach(id -> generated.put(id.value(), variables.ownId(call, id.name())));
     QueryTimes times =
-        new QueryTimes(exchange, exchanges.getFirst().startedAt(), () -> variables.now(call));
+        new QueryTimes(exchanges.subList(0, call), exchange, () -> variables.now(call));
     return new CallValues(call, exchange, this, variables, passwords, times);
   }
 
@@ -91,7 +95,8 @@ public final class Correlator {
     if (id.isPresent() || !Tokens.isGenerated(value)) {
       return id;
     }
-    for (int i : earlier(call)) {
+    int from = Objects.requireNonNullElse(searchedBefore.put(value, call), 0);
+    for (int i : earlier(from, call)) {
       Optional<ValueFinder.Extractor> found = finders.get(i).find(value);
       if (found.isPresent()) {
         String name = found.get().name().isEmpty() ? field.name() : found.get().name();
@@ -111,12 +116,15 @@ public final class Correlator {
         : value;
   }
 
-  /** Returns the calls before one, the latest first, but last those that had no answer by then. */
-  private int[] earlier(int call) {
+  /**
+   * Returns the calls from one to before another, the latest first, but last those that had no
+   * answer by then.
+   */
+  private int[] earlier(int from, int call) {
     long start = exchanges.get(call).startedAt();
     IntPredicate isAnswered = i -> exchanges.get(i).answeredAt() <= start;
     return Stream.of(isAnswered, isAnswered.negate())
-        .flatMapToInt(is -> IntStream.iterate(call - 1, i -> i >= 0, i -> i - 1).filter(is))
+        .flatMapToInt(is -> IntStream.iterate(call - 1, i -> i >= from, i -> i - 1).filter(is))
         .toArray();
   }
 

@@ -6,7 +6,6 @@ import io.orcastrike.importer.internal.read.JsonScalars;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -80,12 +79,16 @@ final class OwnIds {
     }
     String kind = id.group("kind").replace(" ", "");
     String location = write.responseHeaders().getOrDefault("Location", write.finalUri().toString());
-    boolean isAboutPath = Names.kind(Names.noun(write.uri().getPath())).endsWith(kind);
+    String noun = Names.noun(write.uri().getPath());
+    boolean isAboutPath =
+        Secrets.words(noun).endsWith(id.group("kind")) || Names.kind(noun).equals(kind);
+    boolean isRepeated =
+        write.responseBody().contains(field.value()) || location.contains(field.value());
     if (write.status() == 201) {
-      Map<String, String> answer = JsonScalars.values(write.responseBody());
-      return isAboutPath
+      String created = JsonScalars.values(write.responseBody()).get("/id");
+      return field.value().equals(created)
           || location.endsWith("/" + field.value())
-          || field.value().equals(answer.get("/id"));
+          || (isAboutPath && (isRepeated || created == null));
     }
     // Without 201, the path must say that the write creates, or the field must say what.
     boolean creates =
@@ -96,6 +99,6 @@ final class OwnIds {
         && write.status() < 400
         && isAboutPath
         && creates
-        && (write.responseBody().contains(field.value()) || location.contains(field.value()));
+        && isRepeated;
   }
 }

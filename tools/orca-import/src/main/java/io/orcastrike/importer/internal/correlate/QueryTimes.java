@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongPredicate;
@@ -59,11 +60,13 @@ final class QueryTimes {
   /**
    * Finds the times of a call.
    *
-   * @param visitStart in milliseconds of the epoch
+   * @param earlier the calls before it. A number that one of them sent in its path or body stays
+   *     the same
    * @param declareNow declares a variable for the current time, which is needed to keep two times
    *     exactly apart
    */
-  QueryTimes(Exchange call, long visitStart, Supplier<Expression> declareNow) {
+  QueryTimes(List<Exchange> earlier, Exchange call, Supplier<Expression> declareNow) {
+    long visitStart = (earlier.isEmpty() ? call : earlier.getFirst()).startedAt();
     this.declareNow = declareNow;
     long sent = call.poll() == null ? call.startedAt() : call.endedAt(); // a poll has its last URL
     LongPredicate isInVisit =
@@ -78,6 +81,12 @@ final class QueryTimes {
       parse(value)
           .filter(
               time -> isInVisit.test(time) || (isEnd && Math.abs(time - sent) <= MAX_RANGE_MILLIS))
+          .filter(
+              _ ->
+                  earlier.stream()
+                      .noneMatch(
+                          each ->
+                              each.body().contains(value) || each.uri().getPath().contains(value)))
           .ifPresent(time -> times.put(value, time));
     }
     times.values().stream()

@@ -16,10 +16,10 @@ final class PollFinder {
   private static final long MIN_TIMEOUT_SECONDS = 60;
   private static final int TIMEOUT_FACTOR = 5;
 
-  /** A time under any other name may be a position in a list. */
   private static final Pattern CACHE_BUSTER =
       Pattern.compile(
-          "(?i)(?<=[?&])((_+|_?t|ts|timestamp|cb|\\w*(cache|bust)\\w*)=)?\\d{10}(\\d{3})?(?=&|$)");
+          "(?i)(?<=[?&])(?:(_?t?|ts|timestamp|cb|\\w*(?:cache|bust)\\w*)=)?(\\d{10})(?:\\d{3})?(?=&|$)");
+  private static final long NOW_SECONDS = 5;
 
   private final IdentityHashMap<Exchange, List<Poll.Condition>> parsed = new IdentityHashMap<>();
 
@@ -76,8 +76,15 @@ final class PollFinder {
         && next.status() < 400;
   }
 
+  /** An earlier time is rather a position in a list, but jQuery counts "_" from the page's load. */
   private static String withoutCacheBuster(Exchange call) {
-    return CACHE_BUSTER.matcher(call.uri().toString()).replaceAll("");
+    return CACHE_BUSTER
+        .matcher(call.uri().toString())
+        .replaceAll(
+            found -> {
+              long age = call.startedAt() / 1_000 - Long.parseLong(found.group(2));
+              return "_".equals(found.group(1)) || Math.abs(age) <= NOW_SECONDS ? "" : "$0";
+            });
   }
 
   private static Exchange asPoll(List<Exchange> attempts, Poll.Condition condition) {
