@@ -510,7 +510,7 @@ public final class Leader {
     if (clock.nanos() >= progressAt || latest.isAwaited()) {
       progressAt = clock.nanos() + Math.min(SECOND, toNext); // the leader sleeps until then
       takeFromProbes(running);
-      checkLag(running, inbox);
+      running.updateLag(now(), inbox.idleNanos());
       boolean isQuiet = sinks.isEmpty() && running.startsIterations(now(), reports.isEnding());
       if (!isQuiet || !latest.trySkip()) {
         publish(running.progressOfLoad(runId, now(), reports.isEnding()));
@@ -528,12 +528,6 @@ public final class Leader {
     if (disruptor.isPresent()) {
       disruptor.get().finish(control.beginWait(Stage.SET_UP)).ifPresent(reports::ending);
     }
-  }
-
-  private void checkLag(RunningLoad running, LeaderInbox inbox) {
-    boolean hasWarned = running.lagWarning().isPresent();
-    running.updateLag(now(), inbox.idleNanos());
-    running.lagWarning().filter(_ -> !hasWarned).ifPresent(LOG::warn);
   }
 
   private void takeFromProbes(RunningLoad running) {

@@ -51,14 +51,19 @@ final class LeaderLag {
     return isBehind;
   }
 
-  /** Returns a warning if the leader has been too slow at any time. */
-  Optional<String> warning() {
-    return worst.isZero()
+  /**
+   * Returns a warning if the leader was too slow at any time, and that bore on the run. No figure
+   * depends on when it is read, so only an abort can come too late.
+   *
+   * @param hadToAbort whether a threshold that aborts the run has failed
+   */
+  Optional<String> warning(boolean hadToAbort) {
+    return worst.isZero() || !hadToAbort
         ? Optional.empty()
         : Optional.of(
-            ("the leader could not keep up with the drones, and was up to %s behind, which delays"
-                    + " live figures and thresholds that end a run; give it more processors, or"
-                    + " use fewer request names, or fewer drones if there are many")
+            ("Orca read its measurements up to %s late, so the load may have gone on for that long"
+                 + " after a threshold should have aborted it; give Orca more free processors, or"
+                 + " use fewer request names")
                 .formatted(Formats.duration(Duration.ofSeconds(worst.toSeconds()))));
   }
 }

@@ -141,9 +141,9 @@ final class RunningLoad {
     lag.update(Duration.ofNanos(elapsed(now)), received, idleNanos);
   }
 
-  /** Returns a warning if the leader has been too slow. */
+  /** Returns a warning if the leader has been too slow to abort the run in time. */
   Optional<String> lagWarning() {
-    return lag.warning();
+    return lag.warning(results.abortDemanded().isPresent());
   }
 
   boolean startsIterations(ClockReading now, boolean isStopped) {

@@ -25,7 +25,16 @@ class LeaderLagTest {
     pass(0.05, 8);
 
     assertThat(lag.isBehind()).isTrue();
-    assertThat(lag.warning().orElseThrow()).contains("up to 8 s behind", "more processors");
+    assertThat(lag.warning(true).orElseThrow())
+        .contains("up to 8 s late", "aborted", "more free processors");
+  }
+
+  @Test
+  void doesNotWarnIfNoAbortHadToWait() {
+    pass(0.05, 8);
+
+    assertThat(lag.isBehind()).isTrue();
+    assertThat(lag.warning(false)).isEmpty();
   }
 
   @Test
@@ -36,14 +45,14 @@ class LeaderLagTest {
     pass(0, 12); // it catches up
 
     assertThat(lag.isBehind()).isTrue();
-    assertThat(lag.warning()).isEmpty();
+    assertThat(lag.warning(true)).isEmpty();
   }
 
   @Test
   void acceptsABusyLeaderThatKeepsUp() {
     pass(0, 2);
 
-    assertThat(lag.warning()).isEmpty();
+    assertThat(lag.warning(true)).isEmpty();
   }
 
   @Test
@@ -54,7 +63,7 @@ class LeaderLagTest {
     pass(0.5, 1);
 
     assertThat(lag.isBehind()).isFalse();
-    assertThat(lag.warning().orElseThrow()).contains("up to 12 s behind");
+    assertThat(lag.warning(true).orElseThrow()).contains("up to 12 s late");
   }
 
   @Test
