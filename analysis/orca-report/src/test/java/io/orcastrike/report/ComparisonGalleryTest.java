@@ -34,6 +34,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -134,6 +135,21 @@ class ComparisonGalleryTest {
     }
     assertAnswer("busier", 98, baseline.check(onBusyMachine(paying(300))));
     assertAnswer("busier-unchanged", 0, baseline.check(onBusyMachine(paying(100))));
+  }
+
+  @Test
+  void advisesAJvmProbeOnlyToARunWithoutOne() throws Exception {
+    RunReport before = late(paying(100), 200);
+    RunReport after = onBusyMachine(paying(300));
+    UnaryOperator<RunReport> probed =
+        run ->
+            RunReportData.toBuilder(run).probes(List.of(new ProbeResult("JvmProbe", true))).build();
+
+    assertThat(compared(before, after).brief()).startsWith("NOT COMPARABLE").contains("CPU time");
+    assertThat(compared(probed.apply(before), probed.apply(after)).brief())
+        .startsWith("NOT COMPARABLE")
+        .contains("--scale 0.5")
+        .doesNotContain("CPU time", "--jvm");
   }
 
   @Test

@@ -267,14 +267,14 @@ public final class NextStepChooser {
 
   /** Offers probes that the run did not have. Metrics say little by themselves, so they wait. */
   private List<Line> offerProbes() {
-    List<Line> database = lacks("PostgresProbe") ? steps.databaseProbe() : List.of();
-    if (lacks("JvmProbe")) {
+    List<Line> database = lacks(report, "PostgresProbe") ? steps.databaseProbe() : List.of();
+    if (lacks(report, "JvmProbe")) {
       return join(steps.probe(), database);
     }
-    return join(database, lacks("PrometheusProbe") ? steps.metricsProbe() : List.of());
+    return join(database, lacks(report, "PrometheusProbe") ? steps.metricsProbe() : List.of());
   }
 
-  private boolean lacks(String probe) {
+  static boolean lacks(RunReport report, String probe) {
     return report.probes().stream().noneMatch(each -> each.type().equals(probe));
   }
 

@@ -6,6 +6,7 @@ import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Launch;
 import io.orcastrike.result.RunInfo;
+import io.orcastrike.result.RunReport;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -114,7 +115,7 @@ public record NextSteps(RunInfo info) {
   }
 
   /** Returns the step after a run that was slower, on a machine that was much busier. */
-  public List<Line> compareWithLessLoad(boolean hasCosts) {
+  public List<Line> compareWithLessLoad(RunReport later) {
     List<Line> lines =
         new ArrayList<>(
             scaled(
@@ -122,7 +123,7 @@ public record NextSteps(RunInfo info) {
                     + " run the earlier build and this one at half the load, and compare the two"
                     + " runs with orca compare",
                 info.scale() / 2));
-    if (!hasCosts) {
+    if (later.costs().isEmpty() && NextStepChooser.lacks(later, "JvmProbe")) {
       lines.add(
           Line.sentence(
               "to compare the service's own CPU time too, if it runs on Java, give both runs"

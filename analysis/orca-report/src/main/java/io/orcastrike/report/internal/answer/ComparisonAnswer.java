@@ -221,7 +221,7 @@ public final class ComparisonAnswer {
           NextSteps.say("find out why the redirects changed; each run's report lists them"));
     }
     if (mayBeTheMachine()) {
-      return Optional.of(new NextSteps(after.info()).compareWithLessLoad(!after.costs().isEmpty()));
+      return Optional.of(new NextSteps(after.info()).compareWithLessLoad(after));
     }
     if (outcome == Outcome.NOT_COMPARABLE) {
       return Optional.of(
