@@ -48,13 +48,40 @@ record SearchSteps(CapacitySearchResult result, DecidingRuns runs) {
         Math.floor(100 * (result.capacity().low().orElse(0) / planned - 1) + 1e-9) / 100;
     return switch (result.outcome()) {
       case UNFINISHED -> finish();
-      case MIXED -> holdLonger();
+      case MIXED -> afterFreeingTheMachine(holdLonger());
       case LIMITED_BY_ORCA -> strengthenOrca();
       case NEVER_FAILED -> headroom > 0 ? keep(headroom) : searchUpTo(2 * planned);
       case FOUND, NEVER_PASSED ->
-          headroom > 0
-              ? keep(headroom)
-              : runs.lowestFailure().map(SearchSteps::remedy).orElse(NextSteps.SOLVE_IT);
+          afterFreeingTheMachine(
+              headroom > 0
+                  ? keep(headroom)
+                  : runs.lowestFailure().map(SearchSteps::remedy).orElse(NextSteps.SOLVE_IT));
+    };
+  }
+
+  /** A busy machine comes first if it may be why the deciding trial failed, as Trust then says. */
+  private List<Line> afterFreeingTheMachine(List<Line> step) {
+    Stream<Line> first =
+        runs.lowestFailure().stream()
+            .flatMap(run -> new Trust(run.report()).doubts().stream())
+            .flatMap(doubt -> doubt.faults().stream())
+            .flatMap(fault -> againstBusyMachine(fault).stream())
+            .limit(1)
+            .map(Line::sentence);
+    return Stream.concat(first, step.stream()).toList();
+  }
+
+  private static Optional<String> againstBusyMachine(Fault fault) {
+    return switch (fault) {
+      case Fault.MachineBusy _ ->
+          Optional.of(
+              "stop other programs on Orca's machine, or give Orca a machine of its own, and search"
+                  + " again");
+      case Fault.TargetMachineBusy _ ->
+          Optional.of(
+              "stop other programs on the service's machine, or give the service a machine of its"
+                  + " own, and search again");
+      default -> Optional.empty();
     };
   }
 

@@ -125,6 +125,18 @@ class SearchGalleryTest {
   }
 
   @Test
+  void advisesToFreeAMachineOnlyIfItWasBusyInTheTrialThatFailed() throws Exception {
+    Fault busy = new Fault.TargetMachineBusy("tickets", 0.8);
+
+    probes = report -> report.verdict() == Verdict.PASSED ? report : with(report, busy);
+    assertThat(TextSummary.of(find()).brief())
+        .containsPattern("Next +Stop other programs on the service's machine");
+
+    probes = report -> report.verdict() == Verdict.PASSED ? with(report, busy) : report;
+    assertThat(TextSummary.of(find()).brief()).contains("Next").doesNotContain("Stop other");
+  }
+
+  @Test
   void neverFailsBelowThePlan() throws Exception {
     search = new CapacitySearch(LoadUnit.USERS, 20, 1, 25, 0.25, 2, 20);
 
