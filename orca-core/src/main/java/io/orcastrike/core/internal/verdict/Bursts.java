@@ -18,7 +18,7 @@ final class Bursts {
   /** A smaller excess of bad cases may be chance. */
   private static final int MIN_EXCESS = 3;
 
-  /** The bursts together must have this share of the whole excess, and none of them alone. */
+  /** The bursts together must have this share of the whole excess. */
   private static final double NEARLY_ALL = 0.8;
 
   private final List<Duration> starts = new ArrayList<>();
@@ -27,6 +27,9 @@ final class Bursts {
   private int secondsInBursts;
   private double excessInBursts;
   private double largest;
+
+  /** The most seconds in a row in which the threshold held between two failures. */
+  private int longestCalm;
 
   /** The seconds since the threshold last failed. */
   private int held = GAP_SECONDS;
@@ -52,6 +55,7 @@ final class Bursts {
       return;
     }
     if (held >= GAP_SECONDS) {
+      longestCalm = excess > 0 ? Math.max(longestCalm, held) : 0;
       current = new Burst(second, 0, 0);
       held = 0;
     }
@@ -73,11 +77,20 @@ final class Bursts {
   }
 
   /**
-   * Returns when the bursts began, if they describe the failure. Bad cases that come at random also
-   * leave gaps, but their clusters are small or fill much of the time.
+   * Returns when the bursts began, if they describe the failure better than its period does. Bad
+   * cases that come at random also leave gaps, but their clusters are small, or fill much of the
+   * time with only short gaps.
    */
-  List<Duration> starts() {
-    boolean recurred = excessInBursts >= NEARLY_ALL * excess && largest < NEARLY_ALL * excess;
-    return recurred && 3L * secondsInBursts <= seconds ? List.copyOf(starts) : List.of();
+  List<Duration> starts(Stretch period) {
+    boolean periodHasSeveral =
+        starts.stream()
+            .skip(1)
+            .map(Duration::toSeconds)
+            .anyMatch(it -> period.from() < it && it < period.until());
+    boolean recurred = periodHasSeveral || largest < NEARLY_ALL * excess;
+    boolean areApart = 3L * secondsInBursts <= seconds || 3L * longestCalm >= seconds;
+    return recurred && areApart && excessInBursts >= NEARLY_ALL * excess
+        ? List.copyOf(starts)
+        : List.of();
   }
 }

@@ -108,7 +108,7 @@ final class ThresholdTracker implements ThresholdEvaluator {
     return worstStretch
         .stretch()
         .or(tracks.measured()::firstFailedWindows)
-        .map(failed -> periods.of(failed, metAtEnd(run), bursts.starts()));
+        .map(failed -> periods.of(failed, metAtEnd(run), bursts.starts(failed)));
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,11 +16,13 @@ class BurstsTest {
     int found = 0;
     for (int run = 0; run < 200; run++) {
       Bursts bursts = new Bursts();
+      WorstStretch worst = new WorstStretch();
       for (int second = 0; second < 60; second++) {
         long bad = random.doubles(perSecond).filter(it -> it < share).count();
         bursts.add(second, bad - 0.05 * perSecond);
+        worst.add(second, bad - 0.05 * perSecond, true);
       }
-      found += bursts.starts().isEmpty() ? 0 : 1;
+      found += worst.stretch().map(bursts::starts).orElse(List.of()).isEmpty() ? 0 : 1;
     }
 
     assertThat(found).isLessThan(10);
@@ -32,6 +35,6 @@ class BurstsTest {
       bursts.add(second, second % 10 == 0 ? 50 : -1);
     }
 
-    assertThat(bursts.starts()).hasSize(100);
+    assertThat(bursts.starts(new Stretch(0, 4_991))).hasSize(100);
   }
 }

@@ -290,9 +290,29 @@ class FailurePeriodTest {
   }
 
   @Test
-  void listsNoBurstsForOneOutageAndABlip() {
-    assertThat(afterOutage().seconds(20, GOOD).second(DOWN).seconds(19, GOOD).period().bursts())
-        .isEmpty();
+  void listsNoBurstsForAnOutageAndABlipOutsideItsPeriod() {
+    ScriptedRun run =
+        afterOutage().seconds(20, GOOD).second(s -> s.iterations(90, 10, 10)).seconds(19, GOOD);
+
+    assertPeriod(run.result(), 10, 20);
+    assertThat(run.period().bursts()).isEmpty();
+  }
+
+  @Test
+  void listsBurstsOfAnySizeThatThePeriodJoinsAcrossALongCalm() {
+    for (int[] lengths : new int[][] {{1, 12}, {12, 1}, {15, 15}}) {
+      ScriptedRun run = ScriptedRun.of(USERS, ERRORS).seconds(3, GOOD).seconds(lengths[0], DOWN);
+      run.seconds(41 - lengths[0], GOOD).seconds(lengths[1], DOWN).seconds(16 - lengths[1], GOOD);
+
+      assertThat(run.period().bursts()).containsExactly(ofSeconds(3), ofSeconds(44));
+    }
+  }
+
+  @Test
+  void listsNoBurstsForALongOutageWithAShortBreak() {
+    ScriptedRun run = ScriptedRun.of(USERS, ERRORS).seconds(25, DOWN).seconds(10, GOOD);
+
+    assertThat(run.seconds(25, DOWN).period().bursts()).isEmpty();
   }
 
   @Test

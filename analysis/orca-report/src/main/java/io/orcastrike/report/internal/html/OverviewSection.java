@@ -41,7 +41,7 @@ final class OverviewSection {
     breach
         .filter(it -> it.result().kind() != Threshold.Kind.LEDGER) // its writes have marks
         .flatMap(Breach::period)
-        .ifPresent(period -> marks.add(band(report, period)));
+        .ifPresent(period -> marks.addAll(marks(report, period)));
     if (breach.isEmpty() && !isInvalid) {
       for (Fault.Stall stall : report.faults(Fault.Stall.class)) {
         long from = stall.since().toSeconds();
@@ -99,14 +99,20 @@ final class OverviewSection {
         .or(() -> FigureOverTime.related(report, Threshold.Kind.LATENCY));
   }
 
-  private static Mark band(RunReport report, Period period) {
+  /** Bursts get a line each, since a band would also cover the calm time between them. */
+  private static List<Mark> marks(RunReport report, Period period) {
+    String text = "failed " + period.text();
+    if (!period.bursts().isEmpty()) {
+      return period.bursts().stream()
+          .map(at -> new Mark(at.toSeconds(), ChartColor.RED, text, text))
+          .toList();
+    }
     Duration from = period.from().orElse(Period.loadStart(report));
     long to =
         period
             .until()
             .map(Duration::toSeconds)
             .orElse((long) report.timeline().getLast().toSecond());
-    String text = "failed " + period.text();
-    return new Mark(from.toSeconds(), to, ChartColor.RED, text, text);
+    return List.of(new Mark(from.toSeconds(), to, ChartColor.RED, text, text));
   }
 }
