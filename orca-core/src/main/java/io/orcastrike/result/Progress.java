@@ -61,7 +61,10 @@ public interface Progress {
   /** Returns the figures up to now, excluding warm-up. */
   Stats measured();
 
-  /** Returns the last seconds that all drones have covered, latest last; at most 60. */
+  /**
+   * Returns the last minute that all drones have covered, latest last. Each interval is a second,
+   * unless a late drone reported several seconds as one.
+   */
   @Experimental
   List<Interval> recent();
 

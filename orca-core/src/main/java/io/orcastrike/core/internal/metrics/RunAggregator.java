@@ -218,7 +218,7 @@ public final class RunAggregator {
               coveredSnapshotsEnd <= covered + 1);
 
       Interval interval = interval(second);
-      timeline.add(interval);
+      timeline.add(interval, counts.to());
       timeSeries.add(covered, counts);
       covered++;
       listener.covered(second, interval);
@@ -292,7 +292,7 @@ public final class RunAggregator {
     return names.merged();
   }
 
-  /** Returns the seconds of the last minute. */
+  /** Returns the intervals of the last minute. */
   public List<Interval> recent() {
     return timeline.recent();
   }

@@ -308,7 +308,7 @@ class RunAggregatorTest {
     aggregation.finish(1);
 
     assertThat(aggregation.covered()).isEqualTo(3);
-    assertThat(aggregation.intervals()).hasSize(3);
+    assertThat(aggregation.intervals()).map(Interval::toSecond).containsExactly(2, 3);
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.orcastrike.result.DistributionBuilder;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +61,39 @@ class TimelineTest {
   }
 
   @Test
+  void joinsTheSecondsThatADroneReportedAsOne() {
+    Timeline timeline = withSnapshots(33, second -> second == 2 ? 30 : 1);
+
+    assertThat(timeline.intervals()).map(Interval::toSecond).containsExactly(1, 2, 32, 33);
+    assertThat(timeline.intervals())
+        .map(Interval::startedIterations)
+        .containsExactly(1L, 1L, 30L, 1L);
+    assertThat(timeline.recent()).isEqualTo(timeline.intervals());
+  }
+
+  @Test
+  void joinsOverlappingSnapshotsButNotWithoutEnd() {
+    assertThat(withSnapshots(8, second -> second == 1 || second == 3 ? 4 : 1).intervals())
+        .map(Interval::toSecond)
+        .containsExactly(1, 7, 8);
+    assertThat(withSnapshots(30, _ -> 2).intervals())
+        .map(Interval::toSecond)
+        .containsExactly(11, 22, 29, 30);
+  }
+
+  @Test
+  void keepsTheSecondInWhichTheLoadEndedApart() {
+    assertThat(withSnapshots(4, second -> second == 2 ? 2 : 1).intervals()).hasSize(4);
+  }
+
+  @Test
+  void joinsALateReportInALongRun() {
+    assertThat(withSnapshots(1_300, second -> second == 1_246 ? 5 : 1).intervals())
+        .map(Interval::toSecond)
+        .containsSequence(1_244, 1_251, 1_252, 1_256);
+  }
+
+  @Test
   void keepsMergedDistributionsPacked() {
     DistributionBuilder times = new DistributionBuilder();
     LongStream.rangeClosed(20, 300).forEach(millis -> times.record(millis * 1_000));
@@ -84,18 +118,30 @@ class TimelineTest {
   private static Timeline timeline(int seconds, Distribution times) {
     Timeline timeline = new Timeline();
     for (int second = 0; second < seconds; second++) {
-      timeline.add(
-          IntervalDataBuilder.builder()
-              .fromSecond(second)
-              .toSecond(second + 1)
-              .dueIterations(1)
-              .startedIterations(1)
-              .succeededIterations(1)
-              .users(second)
-              .iterationTimesMicros(times)
-              .requestTimesMicros(times)
-              .build());
+      timeline.add(second(second, times), second + 1);
     }
     return timeline;
+  }
+
+  /** Returns a timeline of seconds, in each of which a snapshot of some length begins. */
+  private static Timeline withSnapshots(int seconds, IntUnaryOperator length) {
+    Timeline timeline = new Timeline();
+    for (int second = 0; second < seconds; second++) {
+      timeline.add(second(second, Distribution.EMPTY), second + length.applyAsInt(second));
+    }
+    return timeline;
+  }
+
+  private static Interval second(int second, Distribution times) {
+    return IntervalDataBuilder.builder()
+        .fromSecond(second)
+        .toSecond(second + 1)
+        .dueIterations(1)
+        .startedIterations(1)
+        .succeededIterations(1)
+        .users(second)
+        .iterationTimesMicros(times)
+        .requestTimesMicros(times)
+        .build();
   }
 }

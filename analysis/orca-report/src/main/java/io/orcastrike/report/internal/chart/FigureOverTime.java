@@ -163,19 +163,20 @@ public record FigureOverTime(
       String name,
       DoubleFunction<String> label,
       ToDoubleFunction<Stats.Point> value) {
+    LateReports late = new LateReports(report);
     return new FigureOverTime(
         title,
         name,
         label,
-        values(part.apply(report.measured()), value),
-        values(part.apply(report.warmUp()), value),
+        values(late.join(part.apply(report.measured()).points()), value),
+        values(late.join(part.apply(report.warmUp()).points()), value),
         Optional.empty());
   }
 
   /** Seconds in which nothing ended have no point, so they get an empty one. */
-  private static Values values(Stats stats, ToDoubleFunction<Stats.Point> value) {
+  private static Values values(List<Stats.Point> known, ToDoubleFunction<Stats.Point> value) {
     List<Stats.Point> points = new ArrayList<>();
-    for (Stats.Point point : stats.points()) {
+    for (Stats.Point point : known) {
       int end = points.isEmpty() ? point.fromSecond() : points.getLast().toSecond();
       if (end < point.fromSecond()) {
         points.add(new Stats.Point(end, point.fromSecond(), 0, 0, Distribution.EMPTY));

@@ -1,6 +1,7 @@
 package io.orcastrike.report.internal.chart;
 
 import io.orcastrike.report.internal.table.StepRow;
+import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Stats;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
@@ -40,12 +41,13 @@ public record PackedTimeSeries(List<Piece> grid, List<String> series) {
   /**
    * Packs the points of rows, the first of which is the run. If that has none, see {@link #whole}.
    */
-  public static PackedTimeSeries of(List<StepRow> rows, Duration elapsed) {
+  public static PackedTimeSeries of(List<StepRow> rows, RunReport report) {
     if (rows.isEmpty() || rows.getFirst().stats().points().isEmpty()) {
-      return whole(rows, elapsed);
+      return whole(rows, report.elapsed());
     }
+    LateReports late = new LateReports(report);
     return of(
-        rows.stream().map(row -> row.stats().points()).toList(),
+        rows.stream().map(row -> late.join(row.stats().points())).toList(),
         Math.min(MAX_CHARACTERS, CHARACTERS + CHARACTERS_EACH * rows.size()));
   }
 

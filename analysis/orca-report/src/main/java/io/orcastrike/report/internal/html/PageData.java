@@ -46,7 +46,7 @@ final class PageData {
     ChartTimeline timeline = ChartMarks.timeline(report);
     return write(
         rows,
-        PackedTimeSeries.of(rows, report.elapsed()),
+        PackedTimeSeries.of(rows, report),
         timeline.moments(),
         timeline.marks(),
         Lanes.of(report),

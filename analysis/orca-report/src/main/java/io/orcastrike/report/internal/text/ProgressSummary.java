@@ -70,7 +70,7 @@ public record ProgressSummary(Progress progress) {
     return progress.drones().stream().mapToLong(DroneStatus::inFlight).sum();
   }
 
-  /** Returns the requests that ended per second, in each of the last intervals. */
+  /** Returns the requests that ended per second, in each interval of the last seconds. */
   public List<Double> requestRates(int max) {
     return recent(max).stream()
         .map(
@@ -111,9 +111,12 @@ public record ProgressSummary(Progress progress) {
         : recent(RECENT_SECONDS).stream().mapToLong(Interval::failedIterations).sum();
   }
 
-  private List<Interval> recent(int max) {
+  /** Returns the intervals that reach into the last seconds. */
+  private List<Interval> recent(int seconds) {
     List<Interval> recent = progress.recent();
-    return recent.subList(Math.max(0, recent.size() - max), recent.size());
+    return recent.stream()
+        .filter(it -> it.toSecond() > recent.getLast().toSecond() - seconds)
+        .toList();
   }
 
   /**

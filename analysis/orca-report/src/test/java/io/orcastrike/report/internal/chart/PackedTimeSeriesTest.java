@@ -19,7 +19,7 @@ class PackedTimeSeriesTest {
 
   @Test
   void keepsBlocksOfShortRun() {
-    PackedTimeSeries timeSeries = PackedTimeSeries.of(ROWS, REPORT.elapsed());
+    PackedTimeSeries timeSeries = PackedTimeSeries.of(ROWS, REPORT);
     assertThat(timeSeries.grid())
         .hasSize(60)
         .startsWith(new Piece(0, 1))

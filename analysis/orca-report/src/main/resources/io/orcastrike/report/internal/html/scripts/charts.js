@@ -242,6 +242,18 @@ function drawLatency(page) {
   ], ['p95', 'median']);
 }
 
+/** Each bar is as wide as its interval. uPlot's own bars all have the same width. */
+function barsOf(time, plot, index) {
+  const fill = new Path2D();
+  const bottom = plot.valToPos(0, 'y', true);
+  plot.data[index].forEach((value, i) => {
+    const [left, right] = [time.from[i], time.to[i]].map((second) => plot.valToPos(second, 'x', true));
+    const top = plot.valToPos(value, 'y', true);
+    fill.rect(left, top, Math.max(devicePixelRatio, right - left), bottom - top);
+  });
+  return { fill };
+}
+
 /** A live page hides this chart until there is an error. */
 function drawErrors(page) {
   const whole = page.data.time;
@@ -249,7 +261,7 @@ function drawErrors(page) {
   document.getElementById('chart-errors')?.toggleAttribute('hidden', isEmpty);
   if (isEmpty) return null;
   const time = page.time;
-  const bars = { paths: uPlot.paths.bars({ size: [1, 100] }), fill: ink('red'), width: 0 };
+  const bars = { paths: (plot, index) => barsOf(page.time, plot, index), fill: ink('red'), width: 0, points: { show: false } };
   const counts = page.isFiltered() ? [time.failed] : [time.failed, time.failedIterations, time.dropped];
   return draw(page, 'errors', overTime(page, countScale(), [
     series(page.isFiltered() ? 'failed /s' : 'failed requests /s', 'red', threeDigits, bars),
