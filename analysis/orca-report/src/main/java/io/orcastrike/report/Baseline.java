@@ -137,7 +137,7 @@ public final class Baseline {
   Conclusion check(
       RunReport report, Deliveries deliveries, Predicate<Conclusion> save, Path files) {
     BaselineFolder runs = new BaselineFolder(folder, ignored, report);
-    return writeHistory(check(report, deliveries, runs, save), runs.records(), files);
+    return writeHistory(check(report, deliveries, runs, save), runs, files);
   }
 
   private Conclusion check(
@@ -220,11 +220,14 @@ public final class Baseline {
     return warned(run, warnings);
   }
 
-  private static Conclusion writeHistory(Conclusion run, HistoryFolder history, Path files) {
+  private static Conclusion writeHistory(Conclusion run, BaselineFolder runs, Path files) {
+    List<RunReport> reports =
+        Stream.concat(runs.history().stream(), Stream.of(run.report())).toList();
     List<String> warnings = new ArrayList<>();
     try {
       List<Path> unreadable =
-          HistoryPage.write(files.resolve(HistoryPage.NAME), run.report().info().plan(), history);
+          HistoryPage.write(
+              files.resolve(HistoryPage.NAME), run.report().info().plan(), runs.records(), reports);
       if (!unreadable.isEmpty()) {
         warnings.add(
             "history.html leaves out %s (damaged, or from another Orca version and not comparable); delete %s%s"

@@ -35,6 +35,14 @@ public final class Subjects {
                     : Stream.of(requests(scenario.name()), iterations(scenario.name())));
   }
 
+  /** Returns the {@link #overall} parts, and then each scenario's requests and groups by name. */
+  public static Stream<Selector> all(Stats run) {
+    return Stream.concat(
+        overall(run),
+        run.children().stream()
+            .flatMap(scenario -> stepNames(scenario).map(name -> step(scenario.name(), name))));
+  }
+
   /** Returns the names of the requests and groups, each once, in the order of the journeys. */
   public static Stream<String> stepNames(Stats within) {
     return StatsData.nodes(within)

@@ -14,17 +14,23 @@ import io.orcastrike.result.internal.StatsData;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * A figure of a run.
  *
- * @param subject the name of a scenario's iterations, of its requests, or of a cost
+ * @param subject the name of a scenario's iterations, of its requests, of one of them, or of a cost
  * @param allowed the value beyond which the figure would be worse; empty if it had none
  */
 public record Measure(Kind kind, String subject, double value, OptionalDouble allowed) {
   /** The limit for requests and iterations, and for costs, which keeps a record small. */
   private static final int MAX_SUBJECTS = 20;
+
+  /** How many parts that got worse a record has, beyond that limit. */
+  private static final int MAX_WORSE = 5;
 
   /** What is measured, in the unit that a {@link Comparison} uses. */
   public enum Kind {
@@ -35,13 +41,22 @@ public record Measure(Kind kind, String subject, double value, OptionalDouble al
     COST
   }
 
-  /** Returns the figures of a run, without those that are unknown. */
+  /** Returns the known figures of a run, beginning with those of the parts that got worse. */
   static List<Measure> of(RunReport report, Optional<Comparison> comparison) {
     List<Change> changes = comparison.map(Comparison::changes).orElse(List.of());
     List<CostChange> costs = comparison.map(Comparison::costs).orElse(List.of());
+    Set<Selector> parts = Subjects.all(report.measured()).collect(Collectors.toSet());
+    Stream<Selector> worse =
+        comparison.stream()
+            .flatMap(it -> it.largestChanges().stream())
+            .filter(change -> change.outcome() == Comparison.Outcome.WORSE)
+            .map(Change::key)
+            .filter(parts::contains)
+            .distinct()
+            .limit(MAX_WORSE);
     Stream<Measure> ofScenarios =
-        Subjects.overall(report.measured())
-            .limit(MAX_SUBJECTS)
+        Stream.concat(worse, Subjects.overall(report.measured()).limit(MAX_SUBJECTS))
+            .distinct()
             .flatMap(key -> of(key, report, changes));
     Stream<Measure> ofCosts =
         report.costs().stream()
@@ -49,6 +64,14 @@ public record Measure(Kind kind, String subject, double value, OptionalDouble al
             .limit(MAX_SUBJECTS)
             .map(cost -> of(cost, costs));
     return Stream.concat(ofScenarios, ofCosts).filter(each -> Double.isFinite(each.value)).toList();
+  }
+
+  /** Returns the known figures of a run's parts with some names, without allowances. */
+  static Stream<Measure> ofSubjects(RunReport report, Predicate<String> isWanted) {
+    return Subjects.all(report.measured())
+        .filter(key -> isWanted.test(Subjects.name(key)))
+        .flatMap(key -> of(key, report, List.of()))
+        .filter(each -> Double.isFinite(each.value));
   }
 
   private static Stream<Measure> of(Selector key, RunReport report, List<Change> changes) {

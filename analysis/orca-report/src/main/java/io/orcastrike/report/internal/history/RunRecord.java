@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 /**
  * What the history keeps of a run.
@@ -81,6 +82,15 @@ public record RunRecord(
         TextClipper.clip(reason, 200),
         labels,
         Measure.of(report, run.comparison()));
+  }
+
+  /** Returns the record with the figures of more subjects, which it takes from its run's report. */
+  public RunRecord with(List<String> subjects, RunReport report) {
+    Stream<Measure> more =
+        Measure.ofSubjects(
+            report, it -> subjects.contains(it) && measure(Measure.Kind.ERRORS, it).isEmpty());
+    return new RunRecord(
+        runId, startedAt, result, reason, labels, Stream.concat(measures.stream(), more).toList());
   }
 
   /** Tells whether its time and figures can be those of a run, and so fit on a chart. */

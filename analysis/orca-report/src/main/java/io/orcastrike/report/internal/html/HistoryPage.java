@@ -10,6 +10,7 @@ import io.orcastrike.report.internal.history.Measure;
 import io.orcastrike.report.internal.history.Measure.Kind;
 import io.orcastrike.report.internal.history.RunRecord;
 import io.orcastrike.report.internal.table.Table;
+import io.orcastrike.result.RunReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
@@ -34,17 +35,19 @@ public final class HistoryPage {
   /** A label that changes more often, such as a commit, is only in the table. */
   private static final int MAX_MARKS = 12;
 
-  private static final int MAX_SUBJECTS = 20;
+  private static final int MAX_SUBJECTS = 30;
   private static final int MAX_LABELS = 12;
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private final HtmlWriter html = new HtmlWriter();
   private final List<RunRecord> runs;
+  private final List<String> subjects;
   private final List<String> labels;
 
-  private HistoryPage(List<RunRecord> runs) {
-    this.runs = runs;
+  private HistoryPage(List<RunRecord> records, List<RunReport> reports) {
+    this.subjects = subjects(records, Kind.ERRORS);
+    this.runs = records.stream().map(run -> completed(run, reports)).toList();
     this.labels =
         runs.reversed().stream().flatMap(run -> run.labels().keySet().stream()).distinct().toList();
   }
@@ -52,20 +55,36 @@ public final class HistoryPage {
   /**
    * Writes the page atomically. It names the records that cannot be read.
    *
+   * @param reports the runs that are still at hand in full. A record has a single request only if
+   *     that got worse, so they supply its other values
    * @return the files of the records that cannot be read
    * @throws IOException if the records cannot be listed, or the page cannot be written
    */
-  public static List<Path> write(Path file, String plan, HistoryFolder history) throws IOException {
+  public static List<Path> write(
+      Path file, String plan, HistoryFolder history, List<RunReport> reports) throws IOException {
     List<Path> unreadable = new ArrayList<>();
     List<RunRecord> runs = history.read(unreadable::add);
     String title = "History of " + plan;
-    AtomicFile.write(file, new HistoryPage(runs).page(title, unreadable));
+    AtomicFile.write(file, new HistoryPage(runs, reports).page(title, unreadable));
     return unreadable;
+  }
+
+  private RunRecord completed(RunRecord run, List<RunReport> reports) {
+    return reports.stream()
+        .filter(report -> report.info().runId().equals(run.runId()))
+        .findFirst()
+        .map(report -> run.with(subjects, report))
+        .orElse(run);
   }
 
   private String page(String title, List<Path> unreadable) {
     PageFrame.beginPlain(html, title);
     html.begin("header").element("h1", title).element("p", overview());
+    if (!runs.isEmpty()) {
+      html.begin("p", "id", "latest").text("Latest result: ");
+      html.element("strong", runs.getLast().result().words()).text(" ");
+      html.element("span", runs.getLast().reason(), "dir", "auto").end();
+    }
     if (!unreadable.isEmpty()) {
       html.element(
           "p",
@@ -77,7 +96,7 @@ public final class HistoryPage {
     if (!runs.isEmpty()) {
       HistoryCharts charts = new HistoryCharts(runs, marks());
       legend(charts.marks());
-      subjects(Kind.ERRORS).forEach(subject -> series(charts, subject));
+      subjects.forEach(subject -> series(charts, subject));
       costs(charts);
       table();
     }
@@ -88,12 +107,11 @@ public final class HistoryPage {
     if (runs.isEmpty()) {
       return "The baseline has no run of this plan, load and parameters yet.";
     }
-    return "%s with the same parameters and load, from %s to %s UTC. Latest result: %s."
+    return "%s with the same parameters and load, from %s to %s UTC."
         .formatted(
             Formats.plural(runs.size(), "run"),
             TIME.format(runs.getFirst().startedAt()),
-            TIME.format(runs.getLast().startedAt()),
-            runs.getLast().result().words());
+            TIME.format(runs.getLast().startedAt()));
   }
 
   private void legend(Map<Integer, String> marks) {
@@ -134,7 +152,7 @@ public final class HistoryPage {
   }
 
   /** Returns those of the latest runs first. */
-  private List<String> subjects(Kind kind) {
+  private static List<String> subjects(List<RunRecord> runs, Kind kind) {
     return runs.reversed().stream()
         .flatMap(run -> run.measures().stream())
         .filter(measure -> measure.kind() == kind)
@@ -156,7 +174,7 @@ public final class HistoryPage {
   }
 
   private void costs(HistoryCharts charts) {
-    List<String> names = subjects(Kind.COST);
+    List<String> names = subjects(runs, Kind.COST);
     if (!names.isEmpty()) {
       html.section("costs", "Costs per iteration").begin("div", "class", "charts");
       for (String name : names) {
@@ -175,10 +193,10 @@ public final class HistoryPage {
     Table<Integer> table =
         Table.of(IntStream.range(0, runs.size()).boxed().toList().reversed())
             .text("#", i -> Formats.count(i + 1L))
-            .text("started, UTC", i -> TIME.format(runs.get(i).startedAt()))
-            .text("run", i -> runs.get(i).runId())
             .text("result", i -> runs.get(i).result().words())
-            .text("why", i -> runs.get(i).reason());
+            .text("why", i -> runs.get(i).reason())
+            .text("started, UTC", i -> TIME.format(runs.get(i).startedAt()))
+            .text("run", i -> runs.get(i).runId());
     labels.stream()
         .limit(MAX_LABELS)
         .forEach(name -> table.text(name, i -> runs.get(i).label(name)));
