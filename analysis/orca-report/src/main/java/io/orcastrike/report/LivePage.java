@@ -1,6 +1,7 @@
 package io.orcastrike.report;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.report.compare.Conclusion;
 import io.orcastrike.report.internal.html.LiveServer;
 import io.orcastrike.report.internal.html.LiveState;
 import io.orcastrike.result.Progress;
@@ -52,7 +53,10 @@ public final class LivePage implements ResultSink {
     server.attach(stop, abort);
   }
 
-  /** Makes the finished page say where the run's store has saved the report. */
+  /**
+   * Makes the finished page say where the run's store has saved the report, and show the store's
+   * comparison with a baseline or an old build.
+   */
   public void savedBy(ResultFiles store) {
     files = Optional.of(store);
   }
@@ -79,7 +83,10 @@ public final class LivePage implements ResultSink {
 
   @Override
   public void concluded(RunOutcome outcome) {
-    state.ended(outcome, files.map(ResultFiles::written).orElse(List.of()));
+    state.ended(
+        outcome,
+        files.flatMap(store -> store.conclusionOf(outcome.report())).flatMap(Conclusion::baseline),
+        files.map(ResultFiles::written).orElse(List.of()));
   }
 
   @Override

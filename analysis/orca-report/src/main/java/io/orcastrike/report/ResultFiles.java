@@ -187,11 +187,16 @@ public final class ResultFiles implements ResultStore {
   @Experimental
   public Conclusion conclusion(RunReport report, Deliveries deliveries) {
     String runId = report.info().runId();
-    Optional<Conclusion> known = lastRun.filter(it -> it.report().info().runId().equals(runId));
+    Optional<Conclusion> known = conclusionOf(report);
     if (known.isEmpty() && !deliveries.isResultUnsaved()) {
       throw new IllegalArgumentException(runId + " is not this store's last run");
     }
     return new Conclusion(report, deliveries, known.flatMap(Conclusion::baseline));
+  }
+
+  /** Returns how a run ended, if it is the last one that this store concluded. */
+  Optional<Conclusion> conclusionOf(RunReport report) {
+    return lastRun.filter(it -> it.report().info().runId().equals(report.info().runId()));
   }
 
   /** Returns the files that were written. */

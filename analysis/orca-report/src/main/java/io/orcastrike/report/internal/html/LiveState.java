@@ -1,5 +1,6 @@
 package io.orcastrike.report.internal.html;
 
+import io.orcastrike.report.compare.BaselineResult;
 import io.orcastrike.report.internal.chart.Lanes;
 import io.orcastrike.report.internal.chart.PackedTimeSeries;
 import io.orcastrike.report.internal.format.HtmlWriter;
@@ -41,6 +42,7 @@ public final class LiveState {
   private @Nullable RunInfo info;
   private @Nullable Progress progress;
   private @Nullable RunOutcome outcome;
+  private Optional<BaselineResult> baseline = Optional.empty();
   private List<Path> pages = List.of();
   private @Nullable LiveMessage written;
   private volatile boolean isClosed;
@@ -70,9 +72,10 @@ public final class LiveState {
   /**
    * Turns the page into the report.
    *
+   * @param compared how the run fared against its baseline or old build, if it has one
    * @param files the run's files, of which it names the pages, and any history beside them
    */
-  public void ended(RunOutcome whole, List<Path> files) {
+  public void ended(RunOutcome whole, Optional<BaselineResult> compared, List<Path> files) {
     List<Path> saved =
         files.stream()
             .filter(file -> file.toString().endsWith(".html"))
@@ -82,6 +85,7 @@ public final class LiveState {
     change(
         () -> {
           outcome = whole;
+          baseline = compared;
           pages = saved;
         });
   }
@@ -156,7 +160,9 @@ public final class LiveState {
   private LiveMessage write() {
     HtmlWriter main = new HtmlWriter();
     if (outcome != null) {
-      ReportPage.of(outcome).below(LiveSections.saved(pages)).writeSections(main);
+      ReportPage page = ReportPage.of(outcome, baseline).below(LiveSections.saved(pages));
+      page.writeSections(main);
+      page.writeEarlier(main);
       return LiveMessage.of(version, LiveMessage.Kind.ENDED, main, PageData.of(outcome.report()));
     }
     if (info == null || progress == null) {

@@ -75,7 +75,7 @@ final class PageFrame {
   }
 
   /** Writes JSON for the scripts. */
-  void data(String id, String json) {
+  static void data(HtmlWriter html, String id, String json) {
     html.begin("script", "type", "application/json", "id", id).verbatim(json).end();
   }
 

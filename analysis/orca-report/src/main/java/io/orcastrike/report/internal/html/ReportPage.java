@@ -88,9 +88,12 @@ public final class ReportPage {
             .orElse(null));
   }
 
-  /** Returns the page of a run that ended so, without the details of any comparison. */
-  static ReportPage of(RunOutcome outcome) {
+  /** Returns the page of a run that ended so. Only a baseline's result has the comparison. */
+  static ReportPage of(RunOutcome outcome, Optional<BaselineResult> baseline) {
     RunReport report = outcome.report();
+    if (baseline.isPresent()) {
+      return of(new Conclusion(report, outcome.deliveries(), baseline));
+    }
     StyledAnswer answer = RunAnswer.of(report, outcome.deliveries()).withOutcome(outcome);
     return new ReportPage(
         report,
@@ -157,16 +160,21 @@ public final class ReportPage {
     PageFrame frame = PageFrame.begin(html, title, false, !report.profiles().isEmpty());
     writeSections(html);
     frame.endSections();
-    frame.data("orca-data", PageData.of(report));
-    if (earlier != null) {
-      frame.data(
-          "orca-earlier",
-          earlier.isOldBuild()
-              ? PageData.of(earlier.report())
-              : PageData.ofEarlier(earlier.report()));
-    }
+    PageFrame.data(html, "orca-data", PageData.of(report));
+    writeEarlier(html);
     frame.end();
     return html.toString();
+  }
+
+  /** Writes the data of the run that this one is compared with, if there is one. */
+  void writeEarlier(HtmlWriter html) {
+    if (earlier != null) {
+      RunReport other = earlier.report();
+      PageFrame.data(
+          html,
+          "orca-earlier",
+          earlier.isOldBuild() ? PageData.of(other) : PageData.ofEarlier(other));
+    }
   }
 
   /** Writes the sections inside the page's frame. */

@@ -15,6 +15,7 @@ import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.testkit.SampleReports;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -75,7 +76,7 @@ class LiveStateTest {
   @Test
   void sendsReportLast() throws Exception {
     state.started(REPORT.info());
-    state.ended(REPORT.outcome(Deliveries.NONE), List.of());
+    state.ended(REPORT.outcome(Deliveries.NONE), Optional.empty(), List.of());
     LiveMessage last = state.next(1, SOON).orElseThrow();
     assertThat(last.isLast()).isTrue();
     assertThat(new ObjectMapper().readTree(last.json()).path("main").asText())
@@ -128,7 +129,7 @@ class LiveStateTest {
     Thread.ofVirtual().start(isLast);
     slow.progressed(SampleReports.progress(REPORT, 1)); // not published: too costly so soon
     slow.progressed(SampleReports.progress(REPORT, 2));
-    slow.ended(REPORT.outcome(Deliveries.NONE), List.of());
+    slow.ended(REPORT.outcome(Deliveries.NONE), Optional.empty(), List.of());
     assertThat(isLast.get(20, TimeUnit.SECONDS)).isTrue();
   }
 

@@ -83,6 +83,7 @@ function endWith(page, message) {
   const main = document.querySelector('main');
   main.replaceChildren(...new DOMParser().parseFromString(message.main, 'text/html').body.children);
   document.querySelectorAll('main .scripted').forEach((one) => { one.hidden = false; });
+  page.other = earlierRun();
   page.take(message.data);
   startMain(page);
   page.redraw();
