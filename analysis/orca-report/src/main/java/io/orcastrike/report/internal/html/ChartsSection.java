@@ -110,9 +110,9 @@ final class ChartsSection {
   }
 
   private void second(String name, int value) {
-    html.begin("label").text(name + " second ");
+    html.begin("label").text(name + " ");
     html.single(
-        "input", "type", "number", "id", name, "min", "0", "value", Integer.toString(value));
+        "input", "type", "text", "id", name, "autocomplete", "off", "value", Formats.clock(value));
     html.end();
   }
 

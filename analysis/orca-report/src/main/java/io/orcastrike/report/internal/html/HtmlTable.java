@@ -8,10 +8,14 @@ import io.orcastrike.report.internal.table.Table;
 import io.orcastrike.result.internal.wording.ErrorQuote;
 import java.util.List;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** Lays out a table that a reader can sort, with or without a style sheet. */
 final class HtmlTable {
   private static final String[] NO_ATTRIBUTES = {};
+
+  /** A word that may be broken to keep a table on the screen. Orca's own words are shorter. */
+  private static final Pattern LONG_WORD = Pattern.compile("\\S{13}");
 
   private HtmlTable() {}
 
@@ -73,7 +77,15 @@ final class HtmlTable {
     String side = side(column);
     switch (cell) {
       case Cell.Text(String text) ->
-          html.element("td", text, "align", side, "dir", column.isNumeric() ? "" : "auto");
+          html.element(
+              "td",
+              text,
+              "align",
+              side,
+              "dir",
+              column.isNumeric() ? "" : "auto",
+              "class",
+              LONG_WORD.matcher(text).find() ? "long" : "");
       case Cell.Code(String text) -> html.begin("td", "align", side).code(text).end();
       case Cell.Link(String text, String url) -> {
         html.begin("td", "align", side).begin("a", "href", url, "rel", "noreferrer");

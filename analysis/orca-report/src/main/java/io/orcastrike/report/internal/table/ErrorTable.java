@@ -21,10 +21,10 @@ public final class ErrorTable {
   public static Table<ErrorGroup> full(
       List<ErrorGroup> errors, UnaryOperator<String> command, int max) {
     return counted(errors, "count", max)
+        .column("message and response", Kind.TEXT, ErrorTable::message)
         .name("scenario", group -> group.key().scenario())
         .name("step", group -> group.key().step())
         .text("line", group -> group.key().place())
-        .column("message and response", Kind.TEXT, ErrorTable::message)
         .clock("first seen", group -> group.firstAt().toSeconds())
         .clock("last seen", group -> group.lastAt().toSeconds())
         .column("repeat it", Kind.TEXT, group -> example(group, command));

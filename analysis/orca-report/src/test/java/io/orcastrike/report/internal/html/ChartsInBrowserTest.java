@@ -121,12 +121,12 @@ class ChartsInBrowserTest {
   @Test
   void showsOnePeriodForADrag(@TempDir Path folder) throws Exception {
     drag(7.75 / 60, 20.25 / 60);
-    assertPeriod("00:08 to 00:20", "8 to 20");
+    assertPeriod("00:08 to 00:20");
 
     ReportPage.of(MadeUpRun.of(300)).writeTo(folder.resolve("long.html")); // blocks of 5 s
     browser.open(folder.resolve("long.html"));
     drag(62.5 / 300, 117.5 / 300);
-    assertPeriod("01:00 to 02:00", "60 to 120");
+    assertPeriod("01:00 to 02:00");
 
     browser.type("from", 63);
     assertThat(browser.text("#range")).isEqualTo("01:03 to 02:00");
@@ -138,8 +138,24 @@ class ChartsInBrowserTest {
     for (int[] range : new int[][] {{7, 10}, {14, 17}, {2, 5}}) {
       browser.type("from", range[0]);
       browser.type("to", range[1]);
-      assertPeriod(
-          Formats.clock(range[0]) + " to " + Formats.clock(range[1]), range[0] + " to " + range[1]);
+      assertPeriod(Formats.clock(range[0]) + " to " + Formats.clock(range[1]));
+    }
+  }
+
+  @Test
+  void readsTimesAsThePageWritesThem(@TempDir Path folder) throws Exception {
+    ReportPage.of(MadeUpRun.of(7_200)).writeTo(folder.resolve("long.html"));
+    browser.open(folder.resolve("long.html"));
+
+    browser.type("from", "01:30");
+    browser.type("to", "1:02:03");
+    assertThat(browser.text("#range")).isEqualTo("01:30 to 1:02:03");
+    assertThat(browser.typedRange()).isEqualTo("01:30 to 1:02:03");
+
+    for (String unreadable : List.of("1:75", "soon", "-5", "1:")) {
+      browser.type("from", unreadable);
+      assertThat(browser.isShown("#from:invalid")).as(unreadable).isTrue();
+      assertThat(browser.text("#range")).isEqualTo("01:30 to 1:02:03");
     }
   }
 
@@ -147,19 +163,19 @@ class ChartsInBrowserTest {
   void endsATypedRangeWithTheRun() {
     browser.type("from", 55);
     browser.type("to", 65);
-    assertPeriod("00:55 to 01:00", "55 to 60");
+    assertPeriod("00:55 to 01:00");
 
     browser.type("from", 70);
     assertThat(browser.text("#range")).isEqualTo("00:55 to 01:00");
     assertThat(browser.isShown("#to:invalid")).isTrue();
     assertThat(browser.run("return getComputedStyle(window.zoom, '::after').content"))
-        .isEqualTo("\"Choose an end after the start, within the run.\"");
+        .isEqualTo("\"Enter times as mm:ss, with the end after the start and within the run.\"");
   }
 
-  private void assertPeriod(String label, String fields) {
+  private void assertPeriod(String label) {
     assertThat(browser.text("#range")).isEqualTo(label);
     assertThat(browser.text("#covered")).contains("from " + label).doesNotContain("finer");
-    assertThat(browser.typedRange()).isEqualTo(fields);
+    assertThat(browser.typedRange()).isEqualTo(label);
   }
 
   @Test

@@ -7,16 +7,20 @@ import io.orcastrike.fixtures.FakeRun;
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.LivePage;
 import io.orcastrike.report.ResultFiles;
+import io.orcastrike.report.compare.SimulatedRun;
 import io.orcastrike.result.Deliveries;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.ErrorGroupData;
 import io.orcastrike.result.internal.IntervalDataBuilder;
 import io.orcastrike.result.internal.ProgressData;
 import io.orcastrike.result.internal.ProgressDataBuilder;
+import io.orcastrike.result.internal.RunInfoData;
+import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.testkit.SampleReports;
 import java.net.URI;
 import java.nio.file.Path;
@@ -220,7 +224,7 @@ class LivePageInBrowserTest {
             last.examples());
     tell(withErrors(6, List.of(more, first)));
 
-    assertThat(browser.text("#errors tbody tr")).startsWith("99checkout");
+    assertThat(browser.text("#errors tbody tr")).startsWith("99refused: checkout");
     assertThat(browser.run("return String(getSelection())")).isEqualTo(selected);
   }
 
@@ -354,6 +358,60 @@ class LivePageInBrowserTest {
     browser.await("document.getElementById('line').textContent.startsWith('The run has ended')");
     assertThat(browser.text("#top dl"))
         .isEqualTo("Saved as" + out.resolve("report.html") + out.resolve("history.html"));
+  }
+
+  @Test
+  void showsTheFiguresOfTheZoomedPartWhenTheRunEnds() {
+    tell(20);
+    browser.type("from", 10);
+    browser.type("to", 15);
+
+    page.concluded(REPORT.outcome(Deliveries.NONE));
+
+    browser.await("document.getElementById('line').textContent.startsWith('The run has ended')");
+    assertThat(browser.text("#covered")).startsWith("Zoomed:").contains("from 00:10 to 00:15");
+    // two scenarios of three steps, each 60 times a second
+    assertThat(browser.text("#steps-table tbody tr")).startsWith("all requests1,800360");
+    browser.click("#whole");
+    assertThat(browser.text("#steps-table tbody tr")).startsWith("all requests21,600");
+  }
+
+  @Test
+  void endsWithTheComparisonOfTheSavedReport(@TempDir Path folder) {
+    Baseline baseline = Baseline.in(folder.resolve("kept"));
+    baseline.check(new SimulatedRun(1).day(1).report());
+    ResultFiles files = ResultFiles.in(folder).against(baseline);
+    page.savedBy(files);
+    tell(5);
+
+    page.concluded(files.conclude(new SimulatedRun(2).day(2).slower(2).report(), Deliveries.NONE));
+
+    browser.await("document.getElementById('line').textContent.startsWith('The run has ended')");
+    List<String> parts = List.of("#verdict", "#change", "#comparison");
+    List<String> live = parts.stream().map(browser::text).toList();
+    assertThat(live.getFirst()).contains("WORSE");
+    assertThat(live.getLast()).contains("p95", "worse");
+    browser.open(folder.resolve("report.html"));
+    assertThat(parts).map(browser::text).isEqualTo(live);
+  }
+
+  @Test
+  void drawsTheEarlierRunWhenTheRunEnds(@TempDir Path folder) {
+    Baseline baseline = Baseline.in(folder.resolve("kept"));
+    baseline.check(
+        RunReportData.toBuilder(REPORT)
+            .verdict(Verdict.PASSED)
+            .info(RunInfoData.toBuilder(REPORT.info()).runId("earlier").build())
+            .build());
+    ResultFiles files = ResultFiles.in(folder).against(baseline);
+    page.savedBy(files);
+    tell(5);
+
+    page.concluded(files.conclude(REPORT, Deliveries.NONE));
+
+    browser.await("document.getElementById('line').textContent.startsWith('The run has ended')");
+    assertThat(browser.text("#chart-curve .u-legend")).contains("earlier run");
+    assertThat(browser.complaints()).isEmpty();
   }
 
   private void tell(int second) {

@@ -57,7 +57,7 @@ class Page {
   /** Shows a part of the run, unless it is empty; null: all of it. */
   zoom(wanted) {
     const range = within(this.full, wanted);
-    if (range.from >= range.to) return;
+    if (!(range.from < range.to)) return; // also if one is NaN
     this.range = range;
     this.look();
     document.documentElement.classList.toggle('zoomed', !this.isWhole());
@@ -65,9 +65,7 @@ class Page {
       if (plot?.isOverTime) plot.setScale('x', { min: this.range.from, max: this.range.to });
     }
     this.redraw(['curve', 'throughput']);
-    fillSteps(this);
-    showRange(this);
-    fillFields(this);
+    showZoom(this);
   }
 
   /** Draws the named charts anew; without names, all charts and lanes. */
@@ -167,6 +165,7 @@ function startWith(data) {
   });
   document.addEventListener('click', followLink);
   document.addEventListener('click', turn);
+  document.addEventListener('focusin', reveal);
   new ResizeObserver(() => requestAnimationFrame(() => page.fit())).observe(document.querySelector('main'));
   return page;
 }

@@ -25,6 +25,11 @@ function turn(event) {
   sort(table);
 }
 
+/** A browser leaves a focused button where it is if any of it shows, even half behind the names. */
+function reveal({ target }) {
+  if (target.matches('th > button:focus-visible')) target.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+}
+
 function sort(table) {
   if (!sorted.has(table.id)) return;
   const [column, order] = sorted.get(table.id);

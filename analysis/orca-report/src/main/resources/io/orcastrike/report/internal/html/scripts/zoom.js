@@ -6,12 +6,28 @@ function startZoom(page) {
   document.getElementById('whole').addEventListener('click', () => page.zoom(null));
   const typed = () => {
     // An empty range stays as it was typed, since the other field may be next.
-    to.setCustomValidity('Choose an end after the start, within the run.');
-    page.zoom({ from: Math.round(from.value), to: Math.round(to.value || Infinity) });
+    const wanted = { from: typedSecond(from.value, 0), to: typedSecond(to.value, Infinity) };
+    from.setCustomValidity(isNaN(wanted.from) ? 'Enter a time as mm:ss.' : '');
+    to.setCustomValidity(isNaN(wanted.from) ? '' : 'Enter an end as mm:ss, after the start and within the run.');
+    page.zoom(wanted);
   };
   from.addEventListener('change', typed);
   to.addEventListener('change', typed);
   document.querySelectorAll('figure[data-chart]').forEach((figure) => zoomByKeys(page, figure));
+  showZoom(page);
+}
+
+/** Reads a time as the page writes it, such as 01:30 or 1:00:00, or as seconds; NaN if it is neither. */
+function typedSecond(text, ifEmpty) {
+  const time = text.trim();
+  if (time === '') return ifEmpty;
+  if (!/^\d+(:[0-5]?\d){0,2}(\.\d+)?$/.test(time)) return NaN;
+  return Math.round(time.split(':').reduce((sum, part) => 60 * sum + Number(part), 0));
+}
+
+/** Gives the tables, their note and the fields the part of the run that is shown. */
+function showZoom(page) {
+  fillSteps(page);
   showRange(page);
   fillFields(page);
 }
@@ -19,7 +35,7 @@ function startZoom(page) {
 function fillFields(page) {
   for (const name of ['from', 'to']) {
     const field = document.getElementById(name);
-    field.value = page.range[name];
+    field.value = clock(page.range[name]);
     field.setCustomValidity('');
   }
 }
