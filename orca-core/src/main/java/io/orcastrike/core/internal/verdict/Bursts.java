@@ -28,8 +28,11 @@ final class Bursts {
   private double excessInBursts;
   private double largest;
 
-  /** The most seconds in a row in which the threshold held between two failures. */
+  /** The most seconds between two bursts. */
   private int longestCalm;
+
+  /** How many seconds had been added when the latest burst last failed. */
+  private int lastBurstEnd;
 
   /** The seconds since the threshold last failed. */
   private int held = GAP_SECONDS;
@@ -55,7 +58,6 @@ final class Bursts {
       return;
     }
     if (held >= GAP_SECONDS) {
-      longestCalm = excess > 0 ? Math.max(longestCalm, held) : 0;
       current = new Burst(second, 0, 0);
       held = 0;
     }
@@ -66,9 +68,15 @@ final class Bursts {
     } else if (longer.counts()) {
       secondsInBursts += longer.seconds;
       excessInBursts += longer.excess;
+      if (!starts.isEmpty()) {
+        longestCalm = Math.max(longestCalm, seconds - longer.seconds - lastBurstEnd);
+      }
       if (starts.size() < FailurePeriod.MAX_BURSTS) {
         starts.add(Duration.ofSeconds(longer.from));
       }
+    }
+    if (longer.counts()) {
+      lastBurstEnd = seconds;
     }
     excess += value;
     largest = Math.max(largest, longer.excess);
@@ -88,7 +96,8 @@ final class Bursts {
             .map(Duration::toSeconds)
             .anyMatch(it -> period.from() < it && it < period.until());
     boolean recurred = periodHasSeveral || largest < NEARLY_ALL * excess;
-    boolean areApart = 3L * secondsInBursts <= seconds || 3L * longestCalm >= seconds;
+    // A long burst that has not ended is an outage, which its start alone would hide.
+    boolean areApart = 3L * secondsInBursts <= seconds || (3L * longestCalm >= seconds && held > 0);
     return recurred && areApart && excessInBursts >= NEARLY_ALL * excess
         ? List.copyOf(starts)
         : List.of();

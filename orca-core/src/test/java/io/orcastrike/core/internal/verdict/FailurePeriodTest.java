@@ -309,6 +309,23 @@ class FailurePeriodTest {
   }
 
   @Test
+  void listsNoBurstsIfALongOneLastsToTheEnd() {
+    ScriptedRun run =
+        ScriptedRun.of(USERS, ERRORS).seconds(3, GOOD).seconds(2, DOWN).seconds(25, GOOD);
+
+    assertThat(run.seconds(30, DOWN).period().bursts()).isEmpty();
+  }
+
+  @Test
+  void measuresNoCalmFromABlip() {
+    ScriptedRun run =
+        ScriptedRun.of(USERS, ERRORS).second(s -> s.iterations(98, 2, 10)).seconds(24, GOOD);
+    run.seconds(15, DOWN).seconds(6, GOOD).seconds(12, DOWN).seconds(2, GOOD);
+
+    assertThat(run.period().bursts()).isEmpty();
+  }
+
+  @Test
   void listsNoBurstsForALongOutageWithAShortBreak() {
     ScriptedRun run = ScriptedRun.of(USERS, ERRORS).seconds(25, DOWN).seconds(10, GOOD);
 
