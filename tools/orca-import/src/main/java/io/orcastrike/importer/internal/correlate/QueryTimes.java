@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,12 +82,7 @@ final class QueryTimes {
       parse(value)
           .filter(
               time -> isInVisit.test(time) || (isEnd && Math.abs(time - sent) <= MAX_RANGE_MILLIS))
-          .filter(
-              _ ->
-                  earlier.stream()
-                      .noneMatch(
-                          each ->
-                              each.body().contains(value) || each.uri().getPath().contains(value)))
+          .filter(_ -> !wasSent(value, earlier))
           .ifPresent(time -> times.put(value, time));
     }
     times.values().stream()
@@ -94,6 +90,13 @@ final class QueryTimes {
         .min(Comparator.comparingLong(time -> Math.abs(time - sent)))
         .map(nearest -> Math.abs(nearest - sent) <= NOW_MILLIS ? nearest : sent)
         .ifPresent(then -> times.forEach((value, time) -> millisAgo.put(value, then - time)));
+  }
+
+  private static boolean wasSent(String value, List<Exchange> calls) {
+    Pattern whole = Pattern.compile("(?<!\\d)" + Pattern.quote(value) + "(?!\\d)");
+    return calls.stream()
+        .flatMap(each -> Stream.of(each.uri().getPath(), each.body()))
+        .anyMatch(text -> text.contains(value) && whole.matcher(text).find());
   }
 
   /** Returns the milliseconds of the epoch that a value stands for, if it may be a time. */

@@ -100,13 +100,13 @@ public final class Har {
     Exchange known = exchange.build();
     boolean isLarge = size(content) > MAX_BODY;
     String text = isLarge || known.isStatic() ? "" : text(content);
-    boolean isScript =
-        known.isStatic()
-            && !content.path("mimeType").asText().matches("(image|font|video|audio)/.*");
+    boolean isMedia = content.path("mimeType").asText().matches("(image|font|video|audio)/.*");
     return exchange
         .responseContent(new ResponseBody(text, known.uri(), isLarge))
         .receivedUuids(
-            Uuids.in(isScript ? text(content) : text, entry.at("/response/headers").toString()))
+            Uuids.in(
+                text.isEmpty() && !isMedia ? text(content) : text,
+                entry.at("/response/headers").toString()))
         .build();
   }
 
