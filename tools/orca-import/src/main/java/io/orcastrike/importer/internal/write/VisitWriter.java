@@ -1,5 +1,7 @@
 package io.orcastrike.importer.internal.write;
 
+import io.orcastrike.importer.internal.write.Batches.Step;
+import io.orcastrike.importer.internal.write.Batches.Batch;
 import static io.orcastrike.importer.internal.code.Expression.number;
 import static io.orcastrike.importer.internal.code.Expression.text;
 import static java.util.stream.Collectors.joining;
@@ -33,29 +35,11 @@ import java.util.stream.Stream;
  * <p>Used by one thread, once.
  */
 final class VisitWriter {
-  private static final long MIN_PAUSE_MILLIS = 500;
-
   private static final int MAX_NOUN_LENGTH = 40;
-
-  /** A call, with the comments that mark its doubtful values. */
-  private record Step(int index, Exchange exchange, Expression call, String marks) {}
-
-  /**
-   * Calls that are sent together, or a single one.
-   *
-   * @param pause comes before them
-   */
-  private record Batch(Optional<Expression> pause, List<Step> steps) {}
 
   private final Variables variables;
   private final Actions actions;
-  private final List<Batch> batches = new ArrayList<>();
-
-  /** When the last of the calls before the latest batch ended. */
-  private long endedBefore;
-
-  /** How many calls are sent at another time than recorded, by the reason. */
-  private final Map<String, Integer> moved = new TreeMap<>();
+  private final Batches batches;
 
   /**
    * Works out all calls before any is printed, since a later one adds variables to earlier ones.
@@ -66,7 +50,7 @@ final class VisitWriter {
     this.variables = variables;
     MethodSize.requireRoom(visit.exchanges().size());
     this.actions = new Actions(visit);
-    this.endedBefore = visit.exchanges().getFirst().startedAt();
+    this.batches = new Batches(visit, variables);
     Correlator correlator = new Correlator(visit, variables);
     MethodSize size = new MethodSize();
     for (int i = 0; i < visit.exchanges().size(); i++) {
@@ -75,47 +59,18 @@ final class VisitWriter {
       CallWriter writer = new CallWriter(visit, i, headers, variables, values, actions);
       Expression call = writer.write(withResources);
       size.add(call);
-      add(new Step(i, exchange, call, marks(exchange, writer, values)));
+      batches.add(new Step(i, exchange, call, marks(exchange, writer, values)));
     }
-    batches.forEach(each -> each.pause().ifPresent(size::add));
+    batches.all().forEach(each -> each.pause().ifPresent(size::add));
     for (int i = 0; i < visit.exchanges().size(); i++) {
       variables.declarationsBefore(i).forEach(each -> size.add(each.value()));
       variables.declarationsAfter(i).forEach(each -> size.add(each.value()));
     }
   }
 
-  /** A call joins the latest batch if it began before any answer to that, and needs none. */
-  private void add(Step step) {
-    long start = step.exchange().startedAt();
-    List<Step> latest = batches.isEmpty() ? List.of() : batches.getLast().steps();
-    if (latest.isEmpty()
-        || latest.stream().anyMatch(each -> each.exchange().answeredAt() <= start)
-        || variables.latestSource(step.call()) >= latest.getFirst().index()) {
-      endedBefore =
-          latest.stream()
-              .mapToLong(each -> each.exchange().endedAt())
-              .reduce(endedBefore, Math::max);
-      batches.add(new Batch(pause(start - endedBefore), new ArrayList<>()));
-    }
-    batches.getLast().steps().add(step);
-    if (start < endedBefore) {
-      moved.merge("calls that wait for an earlier one, which they overlapped", 1, Integer::sum);
-    } else if (start - batches.getLast().steps().getFirst().exchange().startedAt()
-        >= MIN_PAUSE_MILLIS) {
-      moved.merge("calls that are sent early, with one that they overlapped", 1, Integer::sum);
-    }
-  }
-
   /** Describes how the order of the calls differs from the recording. */
   List<String> differences() {
-    return moved.entrySet().stream().map(each -> each.getKey() + ": " + each.getValue()).toList();
-  }
-
-  private static Optional<Expression> pause(long millis) {
-    Expression time = Symbol.OF_SECONDS.with(number(Math.round(millis / 1e3)));
-    return millis < MIN_PAUSE_MILLIS
-        ? Optional.empty()
-        : Optional.of(Symbol.IT.invoke("pause", time));
+    return batches.differences();
   }
 
   /** Returns the statements, after comments that list the differences from the recording. */
@@ -126,7 +81,7 @@ final class VisitWriter {
     }
     differences.forEach(each -> lines.append(Escaping.lineComments(each)));
 
-    for (Batch batch : batches) {
+    for (Batch batch : batches.all()) {
       List<Step> steps = batch.steps();
       batch.pause().ifPresent(pause -> lines.append(printer.print(pause)).append(";\n"));
       steps.forEach(
