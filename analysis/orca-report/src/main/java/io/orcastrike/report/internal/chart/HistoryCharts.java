@@ -27,11 +27,20 @@ public record HistoryCharts(List<RunRecord> runs, Map<Integer, String> marks) {
   private static final DateTimeFormatter DAY =
       DateTimeFormatter.ofPattern("MMM d", Locale.ENGLISH).withZone(ZoneOffset.UTC);
 
-  /** Returns the chart of p50 and p95. It cuts off outliers, which would flatten all other runs. */
+  /**
+   * Returns the chart of p50 and p95. It cuts off earlier outliers, which would flatten all other
+   * runs.
+   */
   public HtmlWriter latency(String title, String subject) {
-    double peak = StaticCharts.max(each(Kind.P95, subject, Measure::value));
+    double[] values = each(Kind.P95, subject, Measure::value);
+    double peak = StaticCharts.max(values);
+    double latest = StaticCharts.max(new double[] {values[values.length - 1]});
     double allowed = StaticCharts.max(each(Kind.P95, subject, HistoryCharts::allowed));
-    Axis y = Axis.upTo(allowed > 0 ? Math.clamp(peak, allowed, 2 * allowed) : Math.max(peak, 1));
+    Axis y =
+        Axis.upTo(
+            allowed > 0
+                ? Math.clamp(peak, allowed, Math.max(2 * allowed, latest))
+                : Math.max(peak, 1));
     SvgChart chart = begin(title, y);
     draw(chart, "p95", ChartColor.PURPLE, Kind.P95, subject);
     draw(chart, "median", ChartColor.BLUE, Kind.P50, subject);

@@ -1,6 +1,7 @@
 package io.orcastrike.importer.internal.write;
 
 import static io.orcastrike.importer.internal.code.Expression.number;
+
 import io.orcastrike.importer.internal.code.Expression;
 import io.orcastrike.importer.internal.code.Symbol;
 import io.orcastrike.importer.internal.correlate.Variables;
@@ -81,5 +82,4 @@ final class Batches {
         ? Optional.empty()
         : Optional.of(Symbol.IT.invoke("pause", time));
   }
-
 }

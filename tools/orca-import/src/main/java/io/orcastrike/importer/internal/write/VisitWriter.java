@@ -1,7 +1,5 @@
 package io.orcastrike.importer.internal.write;
 
-import io.orcastrike.importer.internal.write.Batches.Step;
-import io.orcastrike.importer.internal.write.Batches.Batch;
 import static io.orcastrike.importer.internal.code.Expression.number;
 import static io.orcastrike.importer.internal.code.Expression.text;
 import static java.util.stream.Collectors.joining;
@@ -22,11 +20,10 @@ import io.orcastrike.importer.internal.correlate.Variables;
 import io.orcastrike.importer.internal.correlate.Variables.Declaration;
 import io.orcastrike.importer.internal.read.Exchange;
 import io.orcastrike.importer.internal.read.Visit;
+import io.orcastrike.importer.internal.write.Batches.Batch;
+import io.orcastrike.importer.internal.write.Batches.Step;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**

@@ -109,7 +109,7 @@ function showRange(page) {
   const { from, to } = page.covered;
   const isWider = from < page.range.from || to > page.range.to;
   document.getElementById('covered')?.replaceChildren(page.isWhole() ? ''
-    : page.isTableWhole() ? 'Only the charts are zoomed. This table shows the whole run.'
+    : page.isTableWhole() ? 'Only the charts over time are zoomed. This table shows the whole run.'
       : `Zoomed: only what succeeded or failed from ${clock(from)} to ${clock(to)}, without any warm-up. `
         + (isWider ? 'The report has no finer figures for this table. ' : '')
         + 'ok/s is the rate in that time, and times are accurate to 1%. Errors of other times are grey. '
