@@ -209,6 +209,23 @@ class SinglePageTest {
   }
 
   @Test
+  void guessesThatScriptsSendTheTokenIfTheExportLacksCredentials() throws Exception {
+    TestFromRecording test =
+        imported(
+            """
+            POST /session
+            200 | $JSON | {"token":"$S"}
+            POST /settings | Sec-Fetch-Mode: cors
+            204
+            GET /help | Sec-Fetch-Mode: navigate
+            200
+            """);
+
+    assertThat(test.source()).containsOnlyOnce(".bearer(token)");
+    assertThat(test.differences()).anyMatch(each -> each.startsWith("Authorization is a guess"));
+  }
+
+  @Test
   void takesATimeFromTheResponseThatHadIt() throws Exception {
     String dialogue = "GET /feed\n200 | $JSON | {\"next\":%s}\nGET /feed?after=%s\n200";
 

@@ -139,9 +139,12 @@ public record Visit(
   private static List<Exchange> withTokens(List<Exchange> exchanges) {
     List<Exchange> restored = new ArrayList<>();
     String token = "";
+    String issuer = "";
     for (Exchange each : exchanges) {
       Map<String, String> headers = Headers.copyOf(each.headers());
-      if (!token.isEmpty() && each.isJson()) {
+      boolean isOfScript =
+          each.header("Sec-Fetch-Mode").equals("cors") && each.origin().equals(issuer);
+      if (!token.isEmpty() && (each.isJson() || isOfScript)) {
         headers.put("Authorization", "Bearer " + token);
       }
       new TreeMap<>(CSRF_COOKIES)
@@ -153,7 +156,10 @@ public record Visit(
               });
       restored.add(ExchangeBuilder.builder(each).headers(headers).build());
       Matcher given = TOKEN.matcher(each.isJson() ? each.responseBody() : "");
-      token = given.find() ? given.group(1) : token;
+      if (given.find()) {
+        token = given.group(1);
+        issuer = each.origin();
+      }
     }
     return restored;
   }

@@ -38,8 +38,7 @@ final class Differences {
     if (visit.isSanitized()
         && visit.exchanges().stream()
             .anyMatch(each -> each.headers().containsKey("Authorization"))) {
-      all.add(
-          "Authorization is a guess: calls that get JSON send the token of an earlier response");
+      all.add("Authorization is a guess: the scripts' calls send the token of an earlier response");
     }
     if (!variables.times().isEmpty()) {
       all.add("times that move with the clock: " + String.join(", ", variables.times()));

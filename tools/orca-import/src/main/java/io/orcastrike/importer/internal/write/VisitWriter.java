@@ -131,7 +131,7 @@ final class VisitWriter {
   private String name(List<Step> steps) {
     Exchange first = steps.getFirst().exchange();
     String noun = Names.noun(first.uri().getPath());
-    boolean isTelling = !noun.isEmpty() && noun.length() <= MAX_NOUN_LENGTH;
+    boolean isTelling = noun.length() > 1 && noun.length() <= MAX_NOUN_LENGTH;
     return actions.claim((isTelling ? noun : "parallel") + " calls", first);
   }
 
