@@ -24,10 +24,11 @@ final class FieldValues {
   /** Returns the text of a value that is a string in JSON; empty for any other. */
   static Optional<String> text(@Nullable Object value) {
     return switch (value) {
+      case null -> Optional.empty();
       case Secret secret -> Optional.of(secret.reveal());
       case Enum<?> constant -> Optional.of(constant.name());
       case CharSequence _, Character _, UUID _, TemporalAccessor _ -> Optional.of(value.toString());
-      case null, default -> Optional.empty();
+      default -> Optional.empty();
     };
   }
 

@@ -477,8 +477,8 @@ final class IterationSteps {
   private void paused(long nanos) {
     if (state.isOwnThread()) {
       deferred.paused(nanos);
-    } else if (ParallelCall.current() instanceof ParallelCall call) {
-      call.paused(nanos);
+    } else {
+      ParallelCall.paused(nanos);
     }
     stepRecorder.paused(nanos);
   }

@@ -30,7 +30,7 @@ final class ParallelCall {
 
   /** Tells whether this thread runs a call of that iteration. */
   static boolean isOf(IterationState iteration) {
-    return current() instanceof ParallelCall call && call.steps.state().equals(iteration);
+    return CURRENT.isBound() && CURRENT.get().steps.state().equals(iteration);
   }
 
   /** Returns what runs the action on another thread, inside the open step of this one. */
@@ -52,8 +52,11 @@ final class ParallelCall {
     return random;
   }
 
-  void paused(long nanos) {
-    paused += nanos;
+  /** Adds a pause to the call that this thread runs, if any. */
+  static void paused(long nanos) {
+    if (CURRENT.isBound()) {
+      CURRENT.get().paused += nanos;
+    }
   }
 
   /** Returns when it ended, in nanoseconds of the run's clock. */

@@ -103,7 +103,7 @@ final class NetworkCalls {
                       .thenComparing(at -> merged.get(at).endedAt() >= each.startedAt()));
       if (page.isPresent()) {
         merged.set(page.get(), merge(merged.get(page.get()), each));
-        pages.remove(page.get());
+        pages.removeIf(page.get()::equals);
       } else {
         merged.add(each);
       }
