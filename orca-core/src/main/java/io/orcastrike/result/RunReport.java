@@ -160,7 +160,7 @@ public interface RunReport {
   @Experimental
   List<DroneLoss> losses();
 
-  /** Returns the run over time, in at most 600 intervals, which can differ in length. */
+  /** Returns the run over time, in at most 600 intervals. They can differ in length. */
   @Experimental
   List<Interval> timeline();
 

@@ -69,7 +69,7 @@ class LivePageTest {
     assertThat(ask("GET / HTTP/1.1", ""))
         .startsWith("HTTP/1.1 200")
         .contains("connect-src &#39;self&#39;")
-        .doesNotContain("browse")
+        .doesNotContainPattern("browse(?!r)") // the name of the scenario
         .doesNotContain(address.getFragment());
   }
 
