@@ -1,8 +1,8 @@
 package io.orcastrike.core.internal.engine;
 
-import io.orcastrike.api.UsageException;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,13 +13,15 @@ import org.jspecify.annotations.Nullable;
 final class ParallelCall {
   private static final ScopedValue<ParallelCall> CURRENT = ScopedValue.newInstance();
 
-  private final IterationSteps steps;
+  /** The state of its iteration, which is only compared. */
+  private final Object iteration;
+
   private final SplittableRandom random;
   private long paused;
   private long end;
 
-  ParallelCall(IterationSteps steps, SplittableRandom random) {
-    this.steps = steps;
+  ParallelCall(Object iteration, SplittableRandom random) {
+    this.iteration = iteration;
     this.random = random;
   }
 
@@ -29,23 +31,17 @@ final class ParallelCall {
   }
 
   /** Tells whether this thread runs a call of that iteration. */
-  static boolean isOf(IterationState iteration) {
-    return CURRENT.isBound() && CURRENT.get().steps.state().equals(iteration);
+  static boolean isOf(Object iteration) {
+    return CURRENT.isBound() && CURRENT.get().iteration.equals(iteration);
   }
 
-  /** Returns what runs the action on another thread, inside the open step of this one. */
-  <T extends @Nullable Object> Callable<T> of(Callable<T> action) {
-    Callable<T> inGroup = steps.stepRecorder().insideOpenStep(action);
-    return () -> {
-      try {
-        return ScopedValue.where(CURRENT, this).call(inGroup::call);
-      } catch (UsageException mistake) {
-        steps.recordError(null, mistake, false); // another call may have failed first
-        throw mistake;
-      } finally {
-        end = steps.now();
-      }
-    };
+  /** Runs an action as this call, on this thread. */
+  <T extends @Nullable Object> T run(Callable<T> action, LongSupplier clock) throws Exception {
+    try {
+      return ScopedValue.where(CURRENT, this).call(action::call);
+    } finally {
+      end = clock.getAsLong();
+    }
   }
 
   SplittableRandom random() {

@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.engine;
 
+import io.orcastrike.api.UsageException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -27,8 +28,8 @@ final class ParallelCalls {
     List<ParallelCall> calls = new ArrayList<>();
     List<FutureTask<T>> tasks = new ArrayList<>();
     for (Callable<T> action : actions) {
-      calls.add(new ParallelCall(steps, random.split()));
-      tasks.add(task(calls.getLast().of(action), failures));
+      calls.add(new ParallelCall(steps.state(), random.split()));
+      tasks.add(task(forOtherThread(calls.getLast(), action, steps), failures));
     }
     joinAll(tasks.stream().map(Thread.ofVirtual().name("orca-parallel")::start).toList());
     steps.leaveOut(
@@ -39,6 +40,20 @@ final class ParallelCalls {
       case Exception first -> throw first;
       case Error first -> throw first;
       case Throwable first -> throw new ExecutionException(first);
+    };
+  }
+
+  /** Returns what runs an action on another thread, inside the open step of this one. */
+  private static <T extends @Nullable Object> Callable<T> forOtherThread(
+      ParallelCall call, Callable<T> action, IterationSteps steps) {
+    Callable<T> inGroup = steps.stepRecorder().insideOpenStep(action);
+    return () -> {
+      try {
+        return call.run(inGroup, steps::now);
+      } catch (UsageException mistake) {
+        steps.recordError(null, mistake, false); // another call may have failed first
+        throw mistake;
+      }
     };
   }
 
