@@ -173,7 +173,7 @@ final class IterationContext implements Iteration {
       throws Exception {
     Polling poll = new Polling(workload.clock(), steps.stepRecorder(), name, interval, timeout);
     Callable<T> loop = () -> poll.run(attempt, until, state::hasEnded);
-    int count = state.isOwnThread() || ParallelCall.isOf(state) ? 1 : 0;
+    int count = state.isOwnThreadOrCall() ? 1 : 0;
     addPolls(count);
     try {
       return steps.step(name, SeriesKey.Kind.GROUP, loop);

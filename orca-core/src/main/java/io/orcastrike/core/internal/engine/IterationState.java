@@ -141,7 +141,7 @@ final class IterationState {
   void beforeStep() throws InterruptedException {
     if (state.get() == State.CUT_OFF && isOwnThread() && isUnwinding) {
       Thread.interrupted();
-    } else if (state.get() == State.ABORTED && (isOwnThread() || ParallelCall.isOf(this))) {
+    } else if (state.get() == State.ABORTED && isOwnThreadOrCall()) {
       clock.sleepUntil(clock.nanos() + REFUSAL);
       throw new InterruptedException("the iteration has ended");
     }
@@ -183,6 +183,11 @@ final class IterationState {
 
   boolean isOwnThread() {
     return Thread.currentThread().equals(thread);
+  }
+
+  /** Tells whether the calling thread is its own, or runs one of its parallel calls. */
+  boolean isOwnThreadOrCall() {
+    return isOwnThread() || ParallelCall.isOf(this);
   }
 
   long number() {

@@ -135,8 +135,7 @@ final class IterationSteps {
   private void requireNotKept(String name) {
     state.user().requireCurrent(state.number(), name);
     if (state.hasEnded()
-        && !state.isOwnThread()
-        && !ParallelCall.isOf(state)
+        && !state.isOwnThreadOrCall()
         && (ParallelCall.current() != null || workload.inFlight().ownsCurrentThread())) {
       throw User.keptIteration(name);
     }
@@ -447,6 +446,7 @@ final class IterationSteps {
       open.idle();
     }
     if (!state.isOwnThread()) {
+      ParallelCall.idle();
       return now();
     }
     workload.inFlight().beginPause();
@@ -458,6 +458,8 @@ final class IterationSteps {
     if (state.isOwnThread()) {
       workload.inFlight().endPause();
       end = state.timer().endPause();
+    } else {
+      ParallelCall.resume(end);
     }
     paused(end - begin);
     OpenStep open = stepRecorder.open();

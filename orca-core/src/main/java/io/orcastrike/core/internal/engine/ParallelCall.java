@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.engine;
 
+import io.orcastrike.core.internal.recorder.OpenStep;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
@@ -16,12 +17,41 @@ final class ParallelCall {
   /** The state of its iteration, which is only compared. */
   private final Object iteration;
 
+  private final Group group;
   private final SplittableRandom random;
   private long paused;
   private long end;
 
-  ParallelCall(Object iteration, SplittableRandom random) {
+  /**
+   * The step around some calls. It waits for no answer while each call pauses or has ended.
+   *
+   * <p>Safe for use by many threads.
+   */
+  static final class Group {
+    private final OpenStep step;
+    private int busy;
+
+    Group(OpenStep step, int calls) {
+      this.step = step;
+      this.busy = calls;
+    }
+
+    private synchronized void idle() {
+      if (--busy == 0) {
+        step.idle();
+      }
+    }
+
+    private synchronized void resume(long nanos) {
+      if (busy++ == 0) {
+        step.resume(nanos);
+      }
+    }
+  }
+
+  ParallelCall(Object iteration, Group group, SplittableRandom random) {
     this.iteration = iteration;
+    this.group = group;
     this.random = random;
   }
 
@@ -41,11 +71,26 @@ final class ParallelCall {
       return ScopedValue.where(CURRENT, this).call(action::call);
     } finally {
       end = clock.getAsLong();
+      group.idle();
     }
   }
 
   SplittableRandom random() {
     return random;
+  }
+
+  /** Notes that the call that this thread runs, if any, begins a pause. */
+  static void idle() {
+    if (CURRENT.isBound()) {
+      CURRENT.get().group.idle();
+    }
+  }
+
+  /** Notes that the call that this thread runs, if any, ends a pause at this time of the clock. */
+  static void resume(long nanos) {
+    if (CURRENT.isBound()) {
+      CURRENT.get().group.resume(nanos);
+    }
   }
 
   /** Adds a pause to the call that this thread runs, if any. */

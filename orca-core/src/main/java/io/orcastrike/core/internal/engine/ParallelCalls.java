@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.engine;
 import io.orcastrike.api.UsageException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
@@ -25,16 +26,21 @@ final class ParallelCalls {
       throw new InterruptedException();
     }
     Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+    ParallelCall.Group group =
+        new ParallelCall.Group(Objects.requireNonNull(steps.stepRecorder().open()), actions.size());
     List<ParallelCall> calls = new ArrayList<>();
     List<FutureTask<T>> tasks = new ArrayList<>();
     for (Callable<T> action : actions) {
-      calls.add(new ParallelCall(steps.state(), random.split()));
+      calls.add(new ParallelCall(steps.state(), group, random.split()));
       tasks.add(task(forOtherThread(calls.getLast(), action, steps), failures));
     }
-    joinAll(tasks.stream().map(Thread.ofVirtual().name("orca-parallel")::start).toList());
-    steps.leaveOut(
-        calls.stream().mapToLong(ParallelCall::end).max().orElseThrow()
-            - calls.stream().mapToLong(ParallelCall::endWithoutPauses).max().orElseThrow());
+    try {
+      joinAll(tasks.stream().map(Thread.ofVirtual().name("orca-parallel")::start).toList());
+    } finally {
+      steps.leaveOut(
+          calls.stream().mapToLong(ParallelCall::end).max().orElseThrow()
+              - calls.stream().mapToLong(ParallelCall::endWithoutPauses).max().orElseThrow());
+    }
     return switch (failures.peek()) {
       case null -> tasks.stream().map(FutureTask::resultNow).toList();
       case Exception first -> throw first;

@@ -218,12 +218,7 @@ class ParallelCallsTest {
                         "page",
                         () -> it.inParallel("side", () -> it.pause(ofSeconds(9))),
                         () -> it.step("cart", waits))));
-    run.at(0)
-        .until(
-            () ->
-                slow.isDone()
-                    && (run.hasLongPause() || run.clock.isAwaitedBeyond(run.t0, "orca-parallel")))
-        .at(2_000);
+    run.at(0).until(() -> slow.isDone() && isPausing(run)).at(2_000);
     answer.countDown();
     run.until(() -> !slow.join().isAlive());
 
@@ -232,6 +227,61 @@ class ParallelCallsTest {
             series -> series.key().step(), series -> series.times().max().orElseThrow() / 1_000_000)
         .containsExactlyInAnyOrder(
             tuple("", 2L), tuple("page", 2L), tuple("cart", 2L), tuple("side", 0L));
+  }
+
+  @Test
+  void leavesOutThePausesOfCallsThatWereInterrupted() {
+    CompletableFuture<Thread> own = new CompletableFuture<>();
+    Scenario thinks =
+        it -> {
+          own.complete(Thread.currentThread());
+          seen.add(catchThrowable(() -> it.inParallel("page", () -> it.pause(ofMinutes(9)))));
+        };
+    Bench run = Bench.started(Plans.of(iterations(1), thinks));
+
+    run.at(0).until(() -> isPausing(run)).at(5_000);
+    own.join().interrupt();
+
+    assertThat(run.ended().series())
+        .isNotEmpty()
+        .allMatch(each -> each.times().max().orElse(0) == 0);
+    assertThat(seen).singleElement().isInstanceOf(InterruptedException.class);
+  }
+
+  @Test
+  void takesNoGroupAsStuckWhileAllOfItsCallsPause() {
+    assertThat(cutOffBesideAPause(() -> {})).containsExactly("ITERATION / INTERRUPTED 1");
+  }
+
+  @Test
+  void takesAGroupAsStuckIfOneOfItsCallsHangsBesideAPause() {
+    assertThat(cutOffBesideAPause(() -> new CountDownLatch(1).await()))
+        .containsExactlyInAnyOrder("ITERATION / FAILED 1", "REQUEST /page FAILED 1");
+  }
+
+  /** Stops a run after a minute, in which one call has only paused. */
+  private static List<String> cutOffBesideAPause(Iteration.Action other) {
+    CompletableFuture<Thread> beside = new CompletableFuture<>();
+    Iteration.Action noted =
+        () -> {
+          beside.complete(Thread.currentThread());
+          other.run();
+        };
+    Bench run =
+        Bench.started(
+            Plans.of(
+                iterations(1), it -> it.inParallel("page", () -> it.pause(ofMinutes(9)), noted)));
+    run.at(0)
+        .until(() -> isPausing(run) && beside.isDone())
+        .until(() -> beside.join().getState() != Thread.State.RUNNABLE)
+        .at(60_000)
+        .stop()
+        .until(run.load::isStopped);
+    return JourneyTest.texts(run.at(100_000).ended());
+  }
+
+  private static boolean isPausing(Bench run) {
+    return run.hasLongPause() || run.clock.isAwaitedBeyond(run.t0, "orca-parallel");
   }
 
   @Test
