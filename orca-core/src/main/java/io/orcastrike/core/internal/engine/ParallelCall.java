@@ -1,6 +1,9 @@
 package io.orcastrike.core.internal.engine;
 
 import io.orcastrike.core.internal.recorder.OpenStep;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
@@ -23,28 +26,38 @@ final class ParallelCall {
   private long end;
 
   /**
-   * The step around some calls. It waits for no answer while each call pauses or has ended.
+   * The step around some calls. It has waited for an answer as long as the call that has run
+   * longest without a pause, and waits for none while each call pauses or has ended.
    *
    * <p>Safe for use by many threads.
    */
   static final class Group {
     private final OpenStep step;
-    private int busy;
 
-    Group(OpenStep step, int calls) {
+    /** Since when each call has run without a pause, the earliest first. */
+    private final SequencedMap<ParallelCall, Long> busySince = new LinkedHashMap<>();
+
+    Group(OpenStep step) {
       this.step = step;
-      this.busy = calls;
     }
 
-    private synchronized void idle() {
-      if (--busy == 0) {
+    /** Notes that a call begins, or ends a pause, at this time of the run's clock. */
+    synchronized void resume(ParallelCall call, long nanos) {
+      busySince.putIfAbsent(call, nanos);
+      update();
+    }
+
+    private synchronized void idle(ParallelCall call) {
+      busySince.remove(call);
+      update();
+    }
+
+    private void update() {
+      Map.Entry<ParallelCall, Long> earliest = busySince.firstEntry();
+      if (earliest == null) {
         step.idle();
-      }
-    }
-
-    private synchronized void resume(long nanos) {
-      if (busy++ == 0) {
-        step.resume(nanos);
+      } else {
+        step.resume(Math.max(earliest.getValue(), step.waitingSince()));
       }
     }
   }
@@ -71,7 +84,7 @@ final class ParallelCall {
       return ScopedValue.where(CURRENT, this).call(action::call);
     } finally {
       end = clock.getAsLong();
-      group.idle();
+      group.idle(this);
     }
   }
 
@@ -82,14 +95,14 @@ final class ParallelCall {
   /** Notes that the call that this thread runs, if any, begins a pause. */
   static void idle() {
     if (CURRENT.isBound()) {
-      CURRENT.get().group.idle();
+      CURRENT.get().group.idle(CURRENT.get());
     }
   }
 
   /** Notes that the call that this thread runs, if any, ends a pause at this time of the clock. */
   static void resume(long nanos) {
     if (CURRENT.isBound()) {
-      CURRENT.get().group.resume(nanos);
+      CURRENT.get().group.resume(CURRENT.get(), nanos);
     }
   }
 

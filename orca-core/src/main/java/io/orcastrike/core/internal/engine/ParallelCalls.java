@@ -27,11 +27,12 @@ final class ParallelCalls {
     }
     Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
     ParallelCall.Group group =
-        new ParallelCall.Group(Objects.requireNonNull(steps.stepRecorder().open()), actions.size());
+        new ParallelCall.Group(Objects.requireNonNull(steps.stepRecorder().open()));
     List<ParallelCall> calls = new ArrayList<>();
     List<FutureTask<T>> tasks = new ArrayList<>();
     for (Callable<T> action : actions) {
       calls.add(new ParallelCall(steps.state(), group, random.split()));
+      group.resume(calls.getLast(), steps.now());
       tasks.add(task(forOtherThread(calls.getLast(), action, steps), failures));
     }
     try {

@@ -185,12 +185,12 @@ public final class OpenStep {
     }
   }
 
-  /** Notes that its thread waits by its own choice, and not for an answer. */
+  /** Notes that its thread, or each of its parallel calls, waits by choice and for no answer. */
   public void idle() {
     progress = IDLE;
   }
 
-  /** Notes that its thread is no longer {@link #idle}. */
+  /** Notes since when it is no longer {@link #idle}. */
   public void resume(long nanos) {
     progress = nanos - begin;
   }

@@ -250,34 +250,57 @@ class ParallelCallsTest {
 
   @Test
   void takesNoGroupAsStuckWhileAllOfItsCallsPause() {
-    assertThat(cutOffBesideAPause(() -> {})).containsExactly("ITERATION / INTERRUPTED 1");
+    CompletableFuture<Thread> quick = new CompletableFuture<>();
+    Bench run = besideAPause(_ -> quick.complete(Thread.currentThread()));
+
+    run.until(() -> quick.isDone() && !quick.join().isAlive());
+
+    assertThat(stoppedAfterAMinute(run)).containsExactly("ITERATION / INTERRUPTED 1");
   }
 
   @Test
   void takesAGroupAsStuckIfOneOfItsCallsHangsBesideAPause() {
-    assertThat(cutOffBesideAPause(() -> new CountDownLatch(1).await()))
+    assertThat(stoppedAfterAMinute(besideAPause(_ -> new CountDownLatch(1).await())))
         .containsExactlyInAnyOrder("ITERATION / FAILED 1", "REQUEST /page FAILED 1");
   }
 
-  /** Stops a run after a minute, in which one call has only paused. */
-  private static List<String> cutOffBesideAPause(Iteration.Action other) {
-    CompletableFuture<Thread> beside = new CompletableFuture<>();
-    Iteration.Action noted =
-        () -> {
-          beside.complete(Thread.currentThread());
-          other.run();
-        };
-    Bench run =
-        Bench.started(
-            Plans.of(
-                iterations(1), it -> it.inParallel("page", () -> it.pause(ofMinutes(9)), noted)));
-    run.at(0)
-        .until(() -> isPausing(run) && beside.isDone())
-        .until(() -> beside.join().getState() != Thread.State.RUNNABLE)
-        .at(60_000)
-        .stop()
-        .until(run.load::isStopped);
-    return JourneyTest.texts(run.at(100_000).ended());
+  /** Starts a group in which one call pauses for nine minutes. */
+  private static Bench besideAPause(Scenario other) {
+    Scenario page = it -> it.inParallel("page", () -> it.pause(ofMinutes(9)), () -> other.run(it));
+    Bench run = Bench.started(Plans.of(iterations(1), page));
+    return run.at(0).until(() -> isPausing(run));
+  }
+
+  private static List<String> stoppedAfterAMinute(Bench run) {
+    return JourneyTest.texts(run.at(60_000).stop().until(run.load::isStopped).at(100_000).ended());
+  }
+
+  @Test
+  void countsAGroupsWaitFromTheLastPauseOfTheCallThatHasWaitedLongest() {
+    CountDownLatch answer = new CountDownLatch(1);
+    CountDownLatch asked = new CountDownLatch(1);
+    CompletableFuture<Thread> first = new CompletableFuture<>();
+    Scenario takesTurns =
+        it ->
+            it.inParallel(
+                "page",
+                () -> {
+                  first.complete(Thread.currentThread());
+                  answer.await();
+                },
+                () -> {
+                  it.pause(ofSeconds(99));
+                  asked.countDown();
+                  new CountDownLatch(1).await();
+                });
+    Bench run = Bench.started(Plans.of(iterations(1), takesTurns));
+    run.at(0).until(() -> isPausing(run)).at(99_000).until(() -> asked.getCount() == 0);
+    answer.countDown();
+    run.until(() -> first.isDone() && !first.join().isAlive());
+    run.load.failStuck(run.clock.nanos());
+    run.load.abort();
+
+    assertThat(JourneyTest.texts(run.ended())).containsExactly("ITERATION / INTERRUPTED 1");
   }
 
   private static boolean isPausing(Bench run) {
