@@ -9,6 +9,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.Orca;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.fixtures.OutputOnFailure;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,7 +44,9 @@ class RunAgainstTest {
                 .scenario("buy", it -> it.step("pay", () -> Thread.sleep(millis)))
                 .build();
           };
-      orca.runAgainst(Orca.test(() -> test).parameter("millis", 300), Map.of("millis", "20"));
+      orca.runAgainst(
+          Orca.test(() -> test).clock(new FreezeProofClock()).parameter("millis", 300),
+          Map.of("millis", "20"));
     }
   }
 

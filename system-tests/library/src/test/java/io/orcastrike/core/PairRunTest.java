@@ -17,6 +17,7 @@ import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.config.JvmWarmUp;
 import io.orcastrike.core.config.Swarm;
+import io.orcastrike.core.internal.time.FreezeProofClock;
 import io.orcastrike.core.transport.InProcessTransport;
 import io.orcastrike.report.Baseline;
 import io.orcastrike.report.OldBuild;
@@ -112,6 +113,7 @@ class PairRunTest {
     return Orca.test(Shop::new)
         .parameter("build", "new")
         .maxLag(ofHours(1))
+        .clock(new FreezeProofClock())
         .jvmWarmUp(JvmWarmUp.NONE)
         .results(ResultFiles.in(folder).against(old));
   }
