@@ -44,6 +44,9 @@ final class SimDrone extends Participant {
   /** The run that it has asked for a place, until it leaves. */
   private String holder = "";
 
+  /** Whether it has heard that it has a place there. Even a calm bus can lose every such answer. */
+  private boolean knowsItsPlace;
+
   private long cutAllAt;
   private boolean hasCutAll;
 
@@ -137,6 +140,9 @@ final class SimDrone extends Participant {
       advance(); // its starters are other threads, and may be the first
     }
     world.truth(heard.header().run()).part(process).heard(arrival);
+    if (heard.message() instanceof Message.Acknowledgement answer && isIn(heard.header().run())) {
+      knowsItsPlace |= answer.view() == Membership.RESERVED || answer.view() == Membership.WELCOME;
+    }
     if (world.mistake == Mistake.NONE) {
       perform(machine.receive(heard, clock.now()));
     } else {
@@ -258,6 +264,7 @@ final class SimDrone extends Participant {
         .check(
             !world.isFaultless()
                 || !leader.needs(process)
+                || !knowsItsPlace
                 || isAtLimit
                 || reason.equals("the drone refused it"),
             "a run keeps its drones from setUp to tearDown",
@@ -266,6 +273,7 @@ final class SimDrone extends Participant {
             reason);
     leader.left(process);
     holder = "";
+    knowsItsPlace = false;
   }
 
   private void advance() {

@@ -26,6 +26,12 @@ class SimulationTest {
     assertThat(Simulation.runPool(POOLS, 3).went).isPositive();
   }
 
+  /** No answer reaches a drone for 5 s, so it leaves before it knows of its place. */
+  @Test
+  void findsItsDronesAgainIfOneNeverHeardOfItsPlace() {
+    assertThat(Simulation.run(1_708, 1).went).isPositive();
+  }
+
   @Test
   @Tag("slow")
   void preservesInvariantsUnderFaults() {
@@ -54,7 +60,7 @@ class SimulationTest {
 
     assertThat(counts.went).isGreaterThan(POOLS);
     assertThat(counts.restarts).isGreaterThan(5 * POOLS);
-    assertThat(counts.askedAgain).isGreaterThan(POOLS / 2);
+    assertThat(counts.askedAgain).isGreaterThan(POOLS / 3); // about 0.5 for each pool
     assertThat(counts.overLimits).isGreaterThan(POOLS / 5);
     assertThat(counts.missedExits).isLessThan(counts.runs / 20);
     assertThat(counts.notReplaced).isLessThan(counts.runs / 50);
