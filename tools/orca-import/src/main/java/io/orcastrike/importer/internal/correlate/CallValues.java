@@ -37,11 +37,9 @@ public final class CallValues {
   private static final Pattern USER =
       Pattern.compile("(?i)(.*[^a-z])?(user|login|log|e-?mail|account)(.?name|.?id)?]?");
 
-  /** A header with a UUID that the client makes up to identify a request. */
+  /** A header that identifies a request, if the client has made up a UUID for it. */
   private static final Pattern REQUEST_ID =
-      Pattern.compile(
-          "(?i).*((request|correlation|trace)-?id|idempotency-?key|postman-token):"
-              + " \\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+      Pattern.compile("(?i).*((request|correlation|trace)-?id|idempotency-?key|postman-token)");
 
   /** A byte sequence of a URL-encoded text that is decoded on its own. */
   private static final Pattern ENCODED_UNIT =
@@ -162,7 +160,8 @@ public final class CallValues {
 
   /** Returns the value of a header. A request gets a new id, unless a response supplied it. */
   public Expression header(Field header) {
-    return REQUEST_ID.matcher(header.name() + ": " + header.value()).matches()
+    return REQUEST_ID.matcher(header.name()).matches()
+            && Uuids.in(header.value()).contains(header.value())
         ? find(header).orElseGet(() -> correlator.fresh(call, header, RANDOM_UUID))
         : string(header, false);
   }
