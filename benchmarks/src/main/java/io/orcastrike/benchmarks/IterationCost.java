@@ -35,6 +35,10 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(3)
 public class IterationCost {
   private static final int MANY = 100_000;
+
+  /** Few enough for a cold JVM to start within a second, after which they would be dropped. */
+  private static final int ARRIVALS = 20_000;
+
   private static final long TICK = 200_000L;
 
   private final RunPlan oneUser = Loads.plan(iterations(MANY).users(1), _ -> {});
@@ -43,7 +47,7 @@ public class IterationCost {
   private final RunPlan arrivals =
       Loads.plan(
           arrivalRate(perSecond(1e7))
-              .hold(Duration.ofMillis(MANY / 10_000))
+              .hold(Duration.ofMillis(ARRIVALS / 10_000))
               .rampTo(perSecond(0), Duration.ZERO)
               .hold(Duration.ofSeconds(10))
               .maxInFlight(1_000_000, WhenFull.DROP),
@@ -64,9 +68,9 @@ public class IterationCost {
 
   /** The time from one arrival to the next, with all cores at work. */
   @Benchmark
-  @OperationsPerInvocation(MANY)
+  @OperationsPerInvocation(ARRIVALS)
   public void arrival() throws InterruptedException {
-    CountDownLatch all = new CountDownLatch(MANY);
+    CountDownLatch all = new CountDownLatch(ARRIVALS);
     begun.set(all);
     long t0 = System.nanoTime();
     DroneLoad load = Loads.load(arrivals, t0, Loads.recorder(t0));
