@@ -561,13 +561,10 @@
       <resource>
         <directory>src/main/resources</directory>
       </resource>
-      <!-- Jars travel alone: orca new copies them into projects. -->
+      <!-- Jars travel alone: orca new copies them into projects. The licence is a copy, because the source
+           plugin walks a resource's whole directory, and in the checkout other modules' files come and go. -->
       <resource>
-        <directory>${maven.multiModuleProjectDirectory}</directory>
-        <includes>
-          <include>LICENSE</include>
-        </includes>
-        <targetPath>META-INF</targetPath>
+        <directory>${maven.multiModuleProjectDirectory}/distribution/in-every-jar</directory>
       </resource>
     </resources>
 

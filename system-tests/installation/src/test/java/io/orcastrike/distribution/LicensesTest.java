@@ -44,6 +44,12 @@ class LicensesTest {
   }
 
   @Test
+  void jarsGetTheLicenceOfTheCheckout() {
+    assertThat(Checkout.file("distribution/in-every-jar/META-INF/LICENSE"))
+        .hasSameBinaryContentAs(Checkout.file("LICENSE"));
+  }
+
+  @Test
   void noticesJarWithoutEntry(@TempDir Path home) throws IOException {
     Files.createDirectory(home.resolve("lib"));
     Files.copy(jars(BUILD).getFirst(), home.resolve("lib/stranger-1.0.jar"));
