@@ -51,7 +51,14 @@ abstract sealed class AbstractMetric implements Metric
     }
 
     Definition includingFailures() {
-      return new Definition(kind, function, statistic, name, of, exempted, true);
+      return new Definition(kind, function, statistic, name, of, exempted, !isLongest());
+    }
+
+    /** Tells whether it is the longest time, which always includes failures. */
+    boolean isLongest() {
+      return statistic
+          .filter(it -> it == Statistic.Max.MAX || it.equals(new Statistic.Percentile(100)))
+          .isPresent();
     }
 
     Definition except(List<String> names) {

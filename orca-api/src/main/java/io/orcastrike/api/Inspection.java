@@ -125,6 +125,11 @@ public final class Inspection {
     return ((AbstractMetric) metric).definition.exempted();
   }
 
+  /** Tells whether a threshold is judged only {@linkplain Threshold#byCount by count}. */
+  public static boolean isByCount(Threshold threshold) {
+    return threshold.isByCount();
+  }
+
   /** Tells whether a failure suggests that the target was too slow. */
   public static boolean measuresSpeed(Threshold.Kind kind) {
     return kind.has(Threshold.Trait.SPEED);

@@ -67,7 +67,7 @@ public sealed interface Metric permits AbstractMetric {
     return new Latency(Definition.of(Kind.LATENCY, Statistic.Mean.MEAN));
   }
 
-  /** Returns the longest {@linkplain Latency time} of requests. */
+  /** Returns the longest {@linkplain Latency time} of requests, including those that failed. */
   static Latency max() {
     return new Latency(Definition.of(Kind.LATENCY, Statistic.Max.MAX));
   }
@@ -77,10 +77,11 @@ public sealed interface Metric permits AbstractMetric {
    * the test catches its exception. An iteration or a group that fails without a failed request, as
    * by a {@link Iteration#require}, counts as one more failed request.
    *
-   * <p>A threshold that has a limit above 5% and does not abort the run allows errors: the default
-   * thresholds on the share of errors and on {@link #failedTime} ignore the requests that it
-   * covers. A request that never succeeds, or stops succeeding, still fails the run, unless the
-   * plan has {@code errorRate().step(name).atMost(1)}.
+   * <p>A threshold with a limit above 5% allows errors: the default thresholds on the share of
+   * errors and on {@link #failedTime} ignore the requests and the time that it covers. One on all
+   * requests that aborts the run is only a safety stop, and lifts only the defaults of 5%. A
+   * request that never succeeds, or stops succeeding, still fails the run, unless the plan has
+   * {@code errorRate().step(name).atMost(1)}.
    */
   static ErrorRate errorRate() {
     return new ErrorRate(Definition.of(Kind.ERROR_RATE, "errorRate"));
@@ -159,10 +160,8 @@ public sealed interface Metric permits AbstractMetric {
 
   /**
    * Returns the share of a workload's measured time, 0 to 1, that it spent in stalls: for 2 s or
-   * more, at least three requests waited unusually long, and none finished. Users send nothing
-   * while they wait, so a percentile hardly shows a stall. If the plan has limits on time, only the
-   * stalls that exceed one of them count. Only available for the whole run, and not for an arrival
-   * rate.
+   * more, requests waited unusually long, and none finished. Only available for the whole run, and
+   * not for an arrival rate.
    */
   @Experimental
   static WithMaximum stalledTime(String workload) {
@@ -379,6 +378,9 @@ public sealed interface Metric permits AbstractMetric {
   /**
    * The time of successful requests, without pauses. An arrival's first request counts from when
    * the arrival was due, and so do the groups around it and its iteration.
+   *
+   * <p>Under users, a limit also judges for how long most of them waited beyond it; see {@link
+   * Threshold#byCount}.
    */
   final class Latency extends OfRequests<Latency> {
     Latency(Definition definition) {
@@ -391,9 +393,9 @@ public sealed interface Metric permits AbstractMetric {
       return new Latency(definition.includingFailures());
     }
 
-    /** Tells whether failures are included. */
+    /** Tells whether failures are included, as they always are in {@link #max}. */
     public boolean includesFailures() {
-      return definition.failuresToo();
+      return definition.failuresToo() || definition.isLongest();
     }
 
     /** Passes if the metric is below the limit. */

@@ -29,15 +29,16 @@ public final class Threshold {
   private final TimeUnit rateUnit;
   private final When when;
 
-  /** At which times a threshold applies. */
+  /** At which times a threshold applies, and how. */
   private record When(
       Duration from,
       Optional<Duration> until,
       Optional<String> during,
       Optional<Duration> over,
-      boolean aborts) {
+      boolean aborts,
+      boolean isByCount) {
     static final When ALWAYS =
-        new When(Duration.ZERO, Optional.empty(), Optional.empty(), Optional.empty(), false);
+        new When(Duration.ZERO, Optional.empty(), Optional.empty(), Optional.empty(), false, false);
   }
 
   Threshold(Metric metric, Comparison comparison, double bound) {
@@ -215,15 +216,13 @@ public final class Threshold {
    * p95().below(ofMillis(200)).from(ofMinutes(6))  // has it recovered by minute 6?
    * }</pre>
    *
-   * <p>If all thresholds on {@link Metric#errorRate} have a period, the default thresholds on the
-   * share of errors, checks and failed time judge only those periods. A threshold on one step does
-   * that only for the errors of that step.
+   * <p>Outside its period, it replaces no default threshold.
    *
    * @param time whole seconds since the start of the run
    */
   @CheckReturnValue
   public Threshold from(Duration time) {
-    return with(new When(time, until(), during(), over(), aborts()));
+    return with(new When(time, until(), during(), over(), aborts(), isByCount()));
   }
 
   /** Returns when its period begins, counted from the start of the run. */
@@ -237,7 +236,7 @@ public final class Threshold {
    */
   @CheckReturnValue
   public Threshold until(Duration time) {
-    return with(new When(from(), Optional.of(time), during(), over(), aborts()));
+    return with(new When(from(), Optional.of(time), during(), over(), aborts(), isByCount()));
   }
 
   /** Returns when its period ends; empty if it lasts until the end of the run. */
@@ -247,7 +246,8 @@ public final class Threshold {
 
   /**
    * Applies this threshold only to measurements that ended in the excused period of a {@linkplain
-   * Plan.Builder#disrupt disruption}, which the other thresholds leave out.
+   * Plan.Builder#disrupt disruption}, which the other thresholds leave out. If the code of the
+   * disruption outlasts that period, it applies until the code returns.
    *
    * <pre>{@code
    * errorRate().atMost(0).during("deploy")  // no request may fail
@@ -263,7 +263,7 @@ public final class Threshold {
   @Experimental
   @CheckReturnValue
   public Threshold during(String disruption) {
-    return with(new When(from(), until(), Optional.of(disruption), over(), aborts()));
+    return with(new When(from(), until(), Optional.of(disruption), over(), aborts(), isByCount()));
   }
 
   /** Returns the disruption whose excused period it judges, if any. */
@@ -281,7 +281,7 @@ public final class Threshold {
    */
   @CheckReturnValue
   public Threshold over(Duration window) {
-    return with(new When(from(), until(), during(), Optional.of(window), aborts()));
+    return with(new When(from(), until(), during(), Optional.of(window), aborts(), isByCount()));
   }
 
   /** Returns the length of the sliding window, if it has one. */
@@ -296,12 +296,30 @@ public final class Threshold {
    */
   @CheckReturnValue
   public Threshold abort() {
-    return with(new When(from(), until(), during(), over(), true));
+    return with(new When(from(), until(), during(), over(), true, isByCount()));
   }
 
   /** Tells whether the run ends as soon as it is breached. */
   public boolean aborts() {
     return when.aborts;
+  }
+
+  /**
+   * Judges a limit on time only by the number of requests that exceed it.
+   *
+   * <p>Users send nothing while they wait, so a percentile hardly shows a service that freezes.
+   * Under users, a limit on a percentile or the mean therefore also fails if most of them waited
+   * longer than the limit for too much of the time. Use this method if such waits are normal, as
+   * with long polls.
+   */
+  @Experimental
+  @CheckReturnValue
+  public Threshold byCount() {
+    return with(new When(from(), until(), during(), over(), aborts(), true));
+  }
+
+  boolean isByCount() {
+    return when.isByCount;
   }
 
   private Threshold with(When other) {
@@ -360,6 +378,7 @@ public final class Threshold {
   @Experimental
   public String limitText() {
     return boundText()
+        + (isByCount() ? " by count" : "")
         + (from().isZero() ? "" : " from " + Formats.duration(from()))
         + until().map(time -> " until " + Formats.duration(time)).orElse("")
         + during().map(name -> " during " + NameList.quote(name)).orElse("")

@@ -27,7 +27,7 @@ final class ThresholdParser {
   private static final Pattern BOUND =
       Pattern.compile(
           "\\s*(-?\\d{1,400}(?:\\.\\d{1,400})?)\\s*([^\\s\\d\"]*)"
-              + ("(?:\\s+from (TIME))?(?:\\s+until (TIME))?"
+              + ("(\\s+by count)?(?:\\s+from (TIME))?(?:\\s+until (TIME))?"
                       + "(?:\\s+during (\"(?:[^\"]|\"\")*+\"|[^\",]+?))?"
                       + "(?:\\s+over (TIME))?(\\s+or abort)?\\s*")
                   .replace("TIME", TIME));
@@ -88,15 +88,16 @@ final class ThresholdParser {
 
   private Threshold threshold() {
     Threshold threshold = compare(metric());
-    threshold = with(threshold, 3, Threshold::from);
-    threshold = with(threshold, 4, Threshold::until);
-    threshold = bound.group(5) == null ? threshold : threshold.during(disruption());
-    threshold = with(threshold, 6, Threshold::over);
-    return bound.group(7) == null ? threshold : threshold.abort();
+    threshold = bound.group(3) == null ? threshold : threshold.byCount();
+    threshold = with(threshold, 4, Threshold::from);
+    threshold = with(threshold, 5, Threshold::until);
+    threshold = bound.group(6) == null ? threshold : threshold.during(disruption());
+    threshold = with(threshold, 7, Threshold::over);
+    return bound.group(8) == null ? threshold : threshold.abort();
   }
 
   private String disruption() {
-    return NameList.parse(bound.group(5))
+    return NameList.parse(bound.group(6))
         .orElseThrow(() -> wrong("expected the name of a disruption after \"during\""))
         .getFirst();
   }

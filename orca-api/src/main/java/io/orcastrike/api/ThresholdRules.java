@@ -16,7 +16,9 @@ record ThresholdRules(Threshold threshold, Plan plan, Mistakes mistakes) {
   void check() {
     checkMetric();
     checkLimit();
-    if (!threshold.metric().kind().has(Threshold.Trait.WINDOWS)) {
+    if (threshold.isByCount() && threshold.metric().kind() != Threshold.Kind.LATENCY) {
+      mistakes.add("byCount applies only to limits on response times");
+    } else if (!threshold.metric().kind().has(Threshold.Trait.WINDOWS)) {
       checkWholeRun();
     }
     double bound = threshold.bound();

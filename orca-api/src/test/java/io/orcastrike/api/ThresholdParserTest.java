@@ -67,6 +67,7 @@ class ThresholdParserTest {
         Metric.percentile(99.99).step(name).includingFailures().below(time),
         Metric.mean().scenario(name).includingFailures().below(time),
         Metric.max().below(time),
+        Metric.p95().step(name).below(time).byCount(),
         Metric.errorRate().below(0.07),
         Metric.errorRate().scenario(name).step(name).below(0.001),
         Metric.checkRate(name).above(0.99),
@@ -145,6 +146,8 @@ class ThresholdParserTest {
         .hasToString("throughput > 60/h");
     assertThat(Threshold.parse("throughput > 100 /s"))
         .isEqualTo(Metric.throughput().above(perSecond(100)));
+    assertThat(Threshold.parse("max including failures < 2s"))
+        .isEqualTo(Metric.max().below(Duration.ofSeconds(2)));
     assertThat(Threshold.parse("p99 including failures < 2s"))
         .isEqualTo(Metric.p99().includingFailures().below(Duration.ofSeconds(2)));
   }

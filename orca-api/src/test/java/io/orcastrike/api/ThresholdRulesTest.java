@@ -116,6 +116,8 @@ class ThresholdRulesTest {
         arguments(
             slowdown().below(2).from(ofSeconds(5)),
             "slowdown applies to the whole run; remove from, until, during, over and abort"),
+        arguments(
+            errorRate().below(0.1).byCount(), "byCount applies only to limits on response times"),
         arguments(slowdown().below(1), "slowdown limit must be > 1, was 1"),
         arguments(
             slowdown().below(2).over(ofSeconds(5)),

@@ -122,8 +122,7 @@ public sealed interface Fault {
   record ThresholdNotPassed(ThresholdResult threshold) implements Decisive {}
 
   /**
-   * A default threshold failed. That is only a warning, because a threshold of the plan replaces it
-   * without allowing what went wrong, or because the same errors have already failed the run.
+   * A default threshold failed, but only as a warning. It occurs only in results before format 16.
    */
   @Experimental
   record DefaultExceeded(ThresholdResult threshold) implements Fault {}
@@ -208,6 +207,33 @@ public sealed interface Fault {
       implements ServiceWarning {}
 
   /**
+   * Most users of a workload waited longer than a limit on time, for more of the time than it
+   * allows. That fails the threshold, which has this as its fault.
+   *
+   * @param steps the requests that they waited for, the most frequent first; none if those had no
+   *     name
+   * @param since when the longest such wait began
+   * @param until when it ended
+   */
+  @Experimental
+  record UsersWaited(
+      String workload, List<String> steps, Duration limit, Duration since, Duration until)
+      implements ServiceWarning {
+    /** Copies the list. */
+    public UsersWaited {
+      steps = List.copyOf(steps);
+    }
+  }
+
+  /**
+   * A request ran only in the warm-up, where it broke a limit on time.
+   *
+   * @param longest the time of its slowest call
+   */
+  @Experimental
+  record SlowInWarmUp(String step, Duration longest, Duration limit) implements ServiceWarning {}
+
+  /**
    * Requests stopped getting responses, and never succeeded again. That fails a default threshold,
    * which has this as its fault.
    *
@@ -264,6 +290,8 @@ public sealed interface Fault {
    *
    * @param hasConnections whether the scenario opens sockets or streams, and no interrupted
    *     iteration had waited for a streamed answer
+   * @param areOverdue whether they are known to have run over three times as long, on average, as
+   *     any that succeeded; or for 10 minutes, if they are arrivals of which none succeeded
    */
   @Experimental
   record IterationsInterrupted(
@@ -272,7 +300,8 @@ public sealed interface Fault {
       long interrupted,
       long total,
       Journey journey,
-      boolean hasConnections)
+      boolean hasConnections,
+      boolean areOverdue)
       implements Warning {}
 
   /**

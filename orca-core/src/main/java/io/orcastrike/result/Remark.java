@@ -138,7 +138,10 @@ public sealed interface Remark {
   @Experimental
   record RecoveredBetween(Duration earliest) implements Remark {}
 
-  /** The code of the disruption returned only after the limit on the recovery. */
+  /**
+   * The code of the disruption returned only after the load had ended. Before format 16, it may
+   * only have outlasted the limit on the recovery.
+   */
   @Experimental
   record CodeOverran() implements Remark {}
 

@@ -161,7 +161,8 @@ public interface ThresholdResult {
 
   /**
    * Returns the distance between the observed value and the bound, as a fraction of the bound. It
-   * is negative for a breach, and empty if nothing was observed or the bound is 0.
+   * is negative beyond the bound, and empty if nothing was observed or the bound is 0. A limit on
+   * time can fail although its margin is positive, if most users waited longer for some seconds.
    */
   default OptionalDouble margin() {
     if (observed().isEmpty() || bound() == 0 || Double.isNaN(bound())) {

@@ -23,9 +23,9 @@ public enum Verdict {
   NOT_COMPLETED(5),
   /** The drones did not generate the planned load, or may have affected a threshold's result. */
   INVALID(98),
-  /** Lost data could change a threshold's result. */
+  /** Lost data could change a threshold's result, or the test itself is why one did not pass. */
   INCONCLUSIVE(98),
-  /** A threshold failed, had no data, or aborted the run; or nothing was measured. */
+  /** The service broke a threshold, or its users abandoned a workload. */
   FAILED(99),
   /** Stopped by Ctrl-C or on request, with the full result up to that point. */
   INTERRUPTED(130),

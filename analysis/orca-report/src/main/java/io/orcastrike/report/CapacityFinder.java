@@ -125,7 +125,7 @@ public final class CapacityFinder {
             .search(search)
             .settle(settings.settle())
             .hold(settings.hold())
-            .outcome(search.ending(trials.trials()))
+            .outcome(runs.outcome(search.ending(trials.trials())))
             .capacity(search.conclude(thresholds, trials.trials()))
             .warnings(List.copyOf(warnings))
             .build();
@@ -136,6 +136,7 @@ public final class CapacityFinder {
   private Verdict verdict(CapacitySearchResult result) {
     Optional<Verdict> ended =
         trials.ended().or(() -> trials.deciding().earlyEnd().map(EarlyEnd::verdict));
+
     return ended.orElse(
         switch (result.outcome()) {
           case FOUND, NEVER_FAILED -> Verdict.PASSED;

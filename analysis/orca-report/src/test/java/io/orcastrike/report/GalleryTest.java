@@ -17,6 +17,7 @@ import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Rate;
+import io.orcastrike.api.Scenario;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ClientRequest;
@@ -170,16 +171,16 @@ class GalleryTest {
 
   @Test
   void warnsOfAStall() throws Exception {
-    stallOnceIn(ofSeconds(100));
+    stallOnceIn(ofSeconds(200));
 
     assertAnswer("passed-with-stall", report());
   }
 
   @Test
-  void failsOnTheTimeThatUsersWereStalled() throws Exception {
+  void failsOnTheSecondsInWhichUsersWaited() throws Exception {
     stallOnceIn(ofSeconds(30));
 
-    assertAnswer("failed-stalled-time", report());
+    assertAnswer("failed-slow-seconds", report());
   }
 
   private void stallOnceIn(Duration load) {
@@ -330,7 +331,8 @@ class GalleryTest {
         .threshold(throughput().above(Rate.perHour(3_000)));
 
     assertAnswer(
-        "failed-too-few-arrivals", with(new Fault.MachineBusy(0.98, Optional.empty()), report()));
+        "inconclusive-too-few-arrivals",
+        with(new Fault.MachineBusy(0.98, Optional.empty()), report()));
   }
 
   @Test
@@ -388,9 +390,18 @@ class GalleryTest {
 
   @Test
   void waitsForItsOwnConnections() throws Exception {
-    buyers().scenario("buy", it -> call(it, "catalog", 17_000)).threshold(QUICK);
+    Scenario buy =
+        it ->
+            it.step(
+                "catalog",
+                () -> {
+                  run.sleep(4_130);
+                  it.recordPhase("catalog", Phase.POOL_WAIT.label(), ofSeconds(4));
+                  it.recordPhase("catalog", Phase.FIRST_BYTE.label(), ofMillis(130));
+                });
+    buyers().scenario("buy", buy).threshold(QUICK);
 
-    assertAnswer("failed-small-pool", with(new Fault.PoolWait(0.97, ofMillis(130)), report()));
+    assertAnswer("inconclusive-small-pool", report());
   }
 
   @Test
@@ -432,7 +443,7 @@ class GalleryTest {
   void blamesNoServiceForLimitOfClient() throws Exception {
     searchesReachLimit(() -> run.sleep(100));
 
-    assertAnswer("failed-client-limit", report());
+    assertAnswer("inconclusive-client-limit", report());
   }
 
   @Test
@@ -1011,7 +1022,7 @@ class GalleryTest {
               it.check("no leaks", true);
             });
 
-    assertAnswer("failed-without-own-marks", report());
+    assertAnswer("inconclusive-without-own-marks", report());
   }
 
   @Test
@@ -1096,7 +1107,7 @@ class GalleryTest {
               }
             });
 
-    assertAnswer("failed-cut-off", report());
+    assertAnswer("inconclusive-cut-off", report());
   }
 
   @Test
@@ -1296,7 +1307,7 @@ class GalleryTest {
   void failsWithoutData() throws Exception {
     buyers().scenario("buy", this::buy).threshold(p95().step("payment").below(ofSeconds(1)));
 
-    assertAnswer("failed-no-data", report());
+    assertAnswer("inconclusive-no-data", report());
   }
 
   @Test
@@ -1716,7 +1727,7 @@ class GalleryTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"failed-slow-lookup, 500", "passed-with-slow-lookup, 9000"})
+  @CsvSource({"inconclusive-slow-lookup, 500", "passed-with-slow-lookup, 9000"})
   void pointsToTheNameServerAfterASlowLookup(String name, int limit) throws Exception {
     buyers().scenario("buy", it -> callAfterLookup(it, 40)).threshold(p95().below(ofMillis(limit)));
 

@@ -238,7 +238,7 @@ class HttpRunTest {
 
     RunReport unsearched = run(Orca.test(Load::new));
 
-    assertThat(unsearched.verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(unsearched.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(unsearched.loadAnswer().toString()).contains("could not have noticed a leak");
     assertThat(run(Orca.test(Load::new).parameter("members", "1")).verdict())
         .isEqualTo(Verdict.PASSED);
@@ -541,7 +541,7 @@ class HttpRunTest {
           run(iterations(4), body, errorRate().below(0.7), errorRate().iterations().below(0.01));
 
       assertThat(allowed.verdict()).as("%s", allowed.reasons()).isEqualTo(Verdict.PASSED);
-      assertThat(allowed.faults(Fault.DefaultExceeded.class)).isEmpty();
+      assertThat(allowed.faults(Fault.StepFailed.class)).isEmpty();
     }
   }
 

@@ -122,7 +122,7 @@ class SmokeRunTest {
     "2, 0, '', SMOKE_OK",
     "11, 1, '', SMOKE_OK",
     "12, 0, checkRate(price) >= 90%, SMOKE_OK",
-    "12, 0, checkRate(price) >= 99% from 30 s, SMOKE_OK"
+    "12, 0, checkRate(price) >= 99% from 30 s, SMOKE_BROKEN"
   })
   void isBrokenByACheckThatNeverPasses(int failed, int passed, String limit, Verdict verdict)
       throws Exception {

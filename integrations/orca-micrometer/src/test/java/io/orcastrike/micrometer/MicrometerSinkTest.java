@@ -25,7 +25,6 @@ import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.ProgressData;
 import io.orcastrike.result.internal.ProgressDataBuilder;
 import io.orcastrike.result.internal.RunReportData;
-import io.orcastrike.result.internal.ThresholdResultData;
 import io.orcastrike.spi.ResultSink;
 import io.orcastrike.testkit.ResultSinkContract;
 import io.orcastrike.testkit.SampleReports;
@@ -166,20 +165,15 @@ class MicrometerSinkTest extends ResultSinkContract {
   }
 
   @Test
-  void countsWarningsOfDefaultThresholdsBesideVerdict() {
-    ThresholdResultData exceeded =
-        ThresholdResultData.toBuilder(SampleReports.failed().thresholds().getFirst())
-            .faults(List.of(new Fault.CheckFailed("ok", 8, 100)))
-            .build();
-
+  void countsWarningsBesideVerdict() {
     MicrometerSink.to(registry)
         .ended(
             SampleReports.builder("shop")
-                .fault(new Fault.DefaultExceeded(exceeded))
+                .fault(new Fault.CheckFailed("ok", 8, 100))
                 .fault(new Fault.Message(Fault.Topic.DRONE, "late"))
                 .build());
 
-    assertThat(gauge("orca.verdict.warnings", Tags.empty())).isOne();
+    assertThat(gauge("orca.verdict.warnings", Tags.empty())).isEqualTo(2);
   }
 
   @Test

@@ -84,14 +84,13 @@ public final class SmokeRules {
         && (threshold.kind() == Threshold.Kind.LEDGER || ThresholdResults.isOfLeaks(threshold));
   }
 
-  /**
-   * A limit with {@code from} allows a check to fail at first, which is all that a smoke run sees.
-   */
+  /** A smoke run sees only the start of the load, so a limit with {@code from} does not count. */
   private static boolean mayNeverPass(String check, List<Threshold> planned) {
     List<Threshold> own =
-        planned.stream().filter(each -> each.metric().equals(Metric.checkRate(check))).toList();
-    return !own.isEmpty()
-        && own.stream().allMatch(each -> each.bound() < MIN_RATE || each.from().isPositive());
+        planned.stream()
+            .filter(each -> each.metric().equals(Metric.checkRate(check)) && each.from().isZero())
+            .toList();
+    return !own.isEmpty() && own.stream().allMatch(each -> each.bound() < MIN_RATE);
   }
 
   /** Leaves out the failures of failed requests, of which a smoke run may allow some. */
@@ -122,9 +121,7 @@ public final class SmokeRules {
   }
 
   private static boolean isOfThreshold(Fault fault) {
-    return fault instanceof Fault.ThresholdNotPassed
-        || fault instanceof Fault.DefaultExceeded
-        || fault instanceof Fault.ThresholdsOmitted;
+    return fault instanceof Fault.ThresholdNotPassed || fault instanceof Fault.ThresholdsOmitted;
   }
 
   /** Counts the warm-up too, which may be all of a smoke run. */

@@ -158,7 +158,7 @@ class RunTest {
         new ObjectMapper().readerFor(JsonNode.class).readValues(console.out())) {
       List<JsonNode> all = documents.readAll();
       assertThat(all).hasSize(1);
-      assertThat(all.get(0).get("schema").asText()).isEqualTo("orca.result/15");
+      assertThat(all.get(0).get("schema").asText()).isEqualTo("orca.result/16");
       assertThat(all.get(0).get("exitCode").asInt()).isZero();
     }
   }

@@ -35,13 +35,13 @@ class SummaryFiguresTest {
 
   @Test
   void namesThePoolIfOnlyTheWaitForConnectionsBreaksALimit() throws Exception {
-    assertThat(poolWaits(1_000)).hasSize(1);
+    assertThat(poolWaits(1_000, Verdict.INCONCLUSIVE)).hasSize(1);
     assertThat(console.out()).containsSubsequence("Cause", "Next", "sharedConnections");
   }
 
   @Test
   void doesNotBlameThePoolForASlowTarget() throws Exception {
-    assertThat(poolWaits(50)).isEmpty();
+    assertThat(poolWaits(50, Verdict.FAILED)).isEmpty();
     assertThat(console.out()).doesNotContain("sharedConnections");
   }
 
@@ -104,7 +104,7 @@ class SummaryFiguresTest {
   }
 
   /** Twelve users share one connection to a service that takes 100 ms. */
-  private List<Fault.PoolWait> poolWaits(int limitMillis) throws IOException {
+  private List<Fault.PoolWait> poolWaits(int limitMillis, Verdict expected) throws IOException {
     try (StubServer server = StubServer.start(StubScript.after(Duration.ofMillis(100)))) {
       run(
           "iterations(36).users(12)",
@@ -118,7 +118,7 @@ class SummaryFiguresTest {
           """
               .formatted(server.address()),
           ".threshold(Metric.p95().below(java.time.Duration.ofMillis(%s)))".formatted(limitMillis),
-          Verdict.FAILED);
+          expected);
     }
     return ResultJson.read(folder.resolve("out/result.json")).report().faults(Fault.PoolWait.class);
   }

@@ -85,7 +85,7 @@ class VerdictTest {
   }
 
   @Test
-  void failsWhenNothingWasMeasured() throws Exception {
+  void hasNoVerdictWhenNothingWasMeasured() throws Exception {
     int exit =
         run(
             "arrivalRate(perSecond(20)).hold(ofSeconds(30)).warmUp(ofSeconds(20))",
@@ -94,7 +94,7 @@ class VerdictTest {
             "--max-duration",
             "1s");
 
-    assertThat(exit).isEqualTo(99);
+    assertThat(exit).isEqualTo(98);
     assertThat(console.out()).contains("nothing was measured");
   }
 
@@ -127,15 +127,15 @@ class VerdictTest {
   }
 
   @Test
-  void failsUsersWhoLoopForEver() throws Exception {
+  void blamesTheTestForUsersWhoLoopForEver() throws Exception {
     int exit =
         run(
             "users(3).hold(ofSeconds(2)).grace(ZERO)",
             "while (true) { it.step(\"call\", () -> {}); it.pause(ofMillis(100)); }",
             ".threshold(errorRate().below(0.01))");
 
-    assertThat(exit).isEqualTo(99);
-    assertThat(console.out()).startsWith("FAILED").contains("while (it.isActive())");
+    assertThat(exit).isEqualTo(98);
+    assertThat(console.out()).startsWith("INCONCLUSIVE").contains("while (it.isActive())");
     assertThat(report().iterationTotals().interrupted()).isEqualTo(3);
   }
 

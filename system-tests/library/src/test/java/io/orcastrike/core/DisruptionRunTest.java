@@ -153,7 +153,7 @@ class DisruptionRunTest {
 
     assertThat(report.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(report.loadAnswer().headline())
-        .endsWith("the code of \"restart\" still ran at its limit of 1 s");
+        .contains("the code of \"restart\" ran until", "too long to prove the recovery");
     assertThat(report.iterationTotals().started()).isEqualTo(120);
     assertThat(report.disruptions().getFirst().state()).isEqualTo(State.RETURNED);
     assertThat(script.calls()).endsWith("returned", "read", "tearDown");
@@ -184,6 +184,23 @@ class DisruptionRunTest {
 
     assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.FAILED);
     assertThat(report.loadAnswer().headline()).contains("recovered only ", "40 requests failed");
+    assertThat(script.calls()).doesNotContain("second");
+  }
+
+  @Test
+  void doesNotPassIfTheCodeStillRunsWhenTheNextDisruptionIsDue() throws Exception {
+    CountDownLatch seconds = new CountDownLatch(7);
+    Plan.Builder plan =
+        plan(1, seconds::await)
+            .load("watch", arrivalRate(perSecond(1)).hold(ofSeconds(15)))
+            .scenario("wait", _ -> seconds.countDown())
+            .disrupt("second", ofSeconds(3), () -> script.calls.add("second"))
+            .threshold(recovery("second").below(ofSeconds(1)));
+
+    RunReport report = run(plan).start().await();
+
+    assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.INCONCLUSIVE);
+    assertThat(report.loadAnswer().headline()).endsWith("still ran when \"second\" was due");
     assertThat(script.calls()).doesNotContain("second");
   }
 

@@ -241,7 +241,7 @@ class LedgerRunTest {
                 });
     RunReport report = run(plan(refused).verify(ORDERS, LONG, readsAll));
 
-    assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(report.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(report.ledgers().getFirst().lost().orElseThrow().count()).isZero();
     assertThat(notices(report))
         .map(ReportedFault::toString)

@@ -69,10 +69,10 @@ class OnlyTest {
   }
 
   @Test
-  void failsOnMissingStepOfSelectedScenario() throws Exception {
+  void doesNotPassWithAMissingStepOfTheSelectedScenario() throws Exception {
     plan.threshold(Metric.p95().scenario("buy").step("typo").below(ofHours(1)));
 
-    assertThat(test().only("buy").start().await().verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(test().only("buy").start().await().verdict()).isEqualTo(Verdict.INCONCLUSIVE);
   }
 
   @Test

@@ -206,7 +206,7 @@ class ResultJsonTest {
   @Test
   void writesKeyFieldsFirst() throws IOException {
     JsonNode json = document();
-    assertThat(json.get("schema").asText()).isEqualTo("orca.result/15");
+    assertThat(json.get("schema").asText()).isEqualTo("orca.result/16");
     assertThat(json.get("verdict").asText()).isEqualTo("FAILED");
     assertThat(json.get("exitCode").asInt()).isEqualTo(99);
     assertThat(json.at("/totals/dropped/limit").asInt()).isEqualTo(1);
@@ -316,7 +316,7 @@ class ResultJsonTest {
 
     assertThatThrownBy(() -> read(earlier.toString()))
         .hasMessageStartingWith(
-            "unsupported schema (expected \"orca.result/15\", found \"orca.result/3\"")
+            "unsupported schema (expected \"orca.result/16\", found \"orca.result/3\"")
         .hasMessageContaining("not comparable");
   }
 

@@ -75,7 +75,7 @@ class ThresholdSummaryTest {
             .build();
     String text = "failed 9 of 100 times";
     String headline = "PASSED, with a warning";
-    String advice = "o fail such a run";
+    String figure = "was 9%, limit 5% by default";
     RunReport report =
         RunReportData.toBuilder(SampleReports.passed())
             .faults(List.of(new Fault.DefaultExceeded(exceeded)))
@@ -83,10 +83,10 @@ class ThresholdSummaryTest {
 
     assertThat(TextSummary.of(report).brief()).startsWith(headline).containsOnlyOnce(text);
     assertThat(TextSummary.of(report).text().replaceAll("\\s+", " "))
-        .containsSubsequence(text, advice, headline, text);
+        .containsSubsequence(text, figure, headline, text);
     assertThat(ReportPage.of(report).html()).satisfies(inOrder(headline, text, "Trust"));
     assertThat(SummaryMarkdown.text(report).replaceAll("\\s+", " "))
-        .containsSubsequence(headline, text, "<details>", advice);
+        .containsSubsequence(headline, text, "<details>", figure);
     assertThat(
             SummaryMarkdown.text(
                 report, report, RunComparer.runs(report, report, CompareSettings.DEFAULT)))

@@ -6,7 +6,6 @@ import io.orcastrike.result.ConnectionResult;
 import io.orcastrike.result.CustomValues;
 import io.orcastrike.result.DisruptionResult;
 import io.orcastrike.result.Distribution;
-import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationTotals;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunOutcome;
@@ -16,7 +15,6 @@ import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.CustomValuesData;
 import io.orcastrike.result.internal.StatsData;
-import io.orcastrike.result.internal.wording.ReportedFaults;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -73,14 +71,7 @@ public final class CommonMetrics {
   }
 
   private void ended(RunReport report) {
-    out.gauge(
-        "verdict.warnings",
-        Map.of(),
-        (double)
-            new ReportedFaults(report)
-                .warnings().stream()
-                    .filter(each -> each.fault() instanceof Fault.DefaultExceeded)
-                    .count());
+    out.gauge("verdict.warnings", Map.of(), report.warnings().size());
     out.gauge("complete", Map.of(), report.hasAllData() ? 1 : 0);
     out.count("iterations.not.reached", ITERATION, Map.of(), report.iterationTotals().notReached());
     out.count(

@@ -64,7 +64,7 @@ final class Disruptor {
     Optional<StopReason> failure = check().or(this::missed);
     PlannedDisruption next = waiting.peek();
     boolean isDue = next != null && elapsed.get().compareTo(next.start()) >= 0;
-    // Code that still runs when the next is due has overrun its limit, so the run cannot pass.
+    // Disruptions never overlap, so code that still runs when the next is due cancels the rest.
     if (failure.isPresent() || !mayBegin || (isDue && running != null)) {
       waiting.forEach(
           it -> events.accept(new DisruptionEvent(it.name(), State.NOT_BEGUN, elapsed.get(), "")));

@@ -21,7 +21,6 @@ import io.orcastrike.core.internal.probe.CostHistory;
 import io.orcastrike.core.internal.probe.ProbeBatch;
 import io.orcastrike.core.internal.probe.ProbeTotals;
 import io.orcastrike.core.internal.probe.TargetHistory;
-import io.orcastrike.core.internal.verdict.DuringThresholds;
 import io.orcastrike.core.internal.verdict.Evaluation;
 import io.orcastrike.core.internal.verdict.IdleWorkloads;
 import io.orcastrike.core.internal.verdict.LoadPeriods;
@@ -39,7 +38,9 @@ import io.orcastrike.result.Interval;
 import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunInfo;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.DroneResultDataBuilder;
 import io.orcastrike.result.internal.DroneStatusData;
@@ -47,6 +48,7 @@ import io.orcastrike.result.internal.ProgressDataBuilder;
 import io.orcastrike.result.internal.RunReportData;
 import io.orcastrike.result.internal.period.ExcusedPeriods;
 import io.orcastrike.result.internal.wording.FaultWording;
+import io.orcastrike.result.internal.wording.TestFault;
 import io.orcastrike.spi.Analysis;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,13 +82,16 @@ public final class RunResults {
   /** The aggregation without the excused periods; the same object if there are none. */
   private final RunAggregator judged;
 
-  /** The aggregations of the excused periods, by the names of their disruptions. */
-  private final Map<String, Excused> excused = new HashMap<>();
+  /** The measurements of the excused periods, by the names of their disruptions. */
+  private final Map<String, Supplier<Measurements>> excused = new HashMap<>();
 
-  private record Excused(PlannedDisruption disruption, RunAggregator aggregation) {}
+  /**
+   * The aggregations that thresholds with {@code during} judge, which go on while the code runs.
+   */
+  private final Map<String, RunAggregator> during = new HashMap<>();
 
   private final RunEvaluator evaluator;
-  private final DuringThresholds duringThresholds;
+
   private final Recoveries recoveries;
   private final WriteHistory writes;
   private final TargetHistory target;
@@ -114,8 +119,7 @@ public final class RunResults {
     this.disruptions = plan.get().disruptions().size();
     this.names = List.copyOf(names);
     this.seconds = seconds;
-    this.duringThresholds = new DuringThresholds(plan.get(), maxLag, this::during);
-    this.evaluator = new RunEvaluator(plan.get().plan(), duringThresholds, maxLag);
+    this.evaluator = new RunEvaluator(plan.get(), maxLag, this::during);
     this.target = new TargetHistory(plan.get().targetMetrics(), plan.get().measuredFrom());
     this.parts = new ThresholdParts(plan.get().thresholds());
     this.costs = new CostHistory(target, plan.get().measuredFrom(), plan.get().excused());
@@ -127,8 +131,7 @@ public final class RunResults {
     if (plan.get().disruptions().isEmpty()) {
       this.judged = aggregation;
     } else {
-      this.judged = new RunAggregator(names.size(), plan.get().thresholdNames(), this::judge);
-      aggregation.forwardTo(judged, new JudgedSnapshots(() -> this.plan.get().excused())::of);
+      this.judged = follower(this::judge, new JudgedSnapshots(() -> this.plan.get().excused())::of);
       plan.get().disruptions().forEach(this::aggregateExcusedPeriod);
     }
   }
@@ -136,14 +139,26 @@ public final class RunResults {
   private void aggregateExcusedPeriod(PlannedDisruption disruption) {
     String name = disruption.name();
     int index = excused.size();
-    RunAggregator period =
-        new RunAggregator(
-            names.size(),
-            plan.get().thresholdNames(),
-            (second, _) -> duringThresholds.add(name, periodsDuring(name), second));
-    excused.put(name, new Excused(disruption, period));
-    aggregation.forwardTo(
-        period, (_, all) -> JudgedSnapshots.excused(plan.get().excused(), index, all));
+    ExcusedPeriods.Span span = plan.get().excused().spans().get(index);
+    RunAggregator of =
+        follower(
+            (_, _) -> {}, (_, all) -> JudgedSnapshots.excused(plan.get().excused(), index, all));
+    excused.put(name, () -> measurements(of, periods(of, plan.get().during(span))));
+    if (plan.get().thresholds().stream().anyMatch(it -> it.during().equals(Optional.of(name)))) {
+      during.put(
+          name,
+          follower(
+              (second, _) -> evaluator.addDuring(name, periodsDuring(name), second),
+              (_, all) ->
+                  JudgedSnapshots.excused(
+                      new ExcusedPeriods(List.of(recoveries.during(name))), 0, all)));
+    }
+  }
+
+  private RunAggregator follower(RunAggregator.Listener listener, RunAggregator.Part part) {
+    RunAggregator follower = new RunAggregator(names.size(), plan.get().thresholdNames(), listener);
+    aggregation.forwardTo(follower, part);
+    return follower;
   }
 
   private void judge(Second second, Interval unused) {
@@ -268,7 +283,7 @@ public final class RunResults {
         .targetSeries(target.series(target.seconds() - SHOWN_SECONDS))
         .oldestRunning(Duration.ofNanos(oldestMicros * 1_000))
         .thresholds(thresholds.toList())
-        .disruptions(recoveries.results(run.periods(), this::during, order()::checks))
+        .disruptions(recoveries.results(run.periods(), this::excused, order()::checks))
         .errors(aggregation.whole().errors())
         .checks(order().checks(run.whole().checks()))
         .counters(judged.counters())
@@ -311,9 +326,11 @@ public final class RunResults {
     Measurements run =
         measurements(
             judged, periods(judged), judged == aggregation ? tree : withJudgedSeries(tree));
+    Stats warmUp = tree.warmUp(run.periods()::warmUp);
     Evaluation evaluation =
         evaluator.evaluate(
             run,
+            warmUp,
             end,
             aggregation.mergedNames(),
             recoveries.thresholds(() -> measurements(aggregation), end),
@@ -330,37 +347,42 @@ public final class RunResults {
                     run.costs(),
                     costs.countedUntil()));
 
-    return RunReportData.builder(info, evaluation.verdict())
-        .validity(evaluation.validity())
-        .faults(Stream.concat(evaluation.faults().stream(), diagnosis.faults().stream()).toList())
-        .elapsed(end.loadTime().orElse(Duration.ofSeconds(aggregation.covered())))
-        .iterationTotals(end.totals())
-        .workloadTotals(end.workloads())
-        .rates(new MeasuredRates(run).rates())
-        .measured(run.measured())
-        .warmUp(tree.warmUp(run.periods()::warmUp))
-        .thresholds(evaluation.thresholds())
-        .disruptions(recoveries.results(run.periods(), this::during, order()::checks))
-        .errors(aggregation.whole().errors())
-        .slowest(aggregation.whole().slowest())
-        .slowestTraced(aggregation.slowestTraced())
-        .checks(order().checks(run.whole().checks()))
-        .connections(run.whole().connections(run.measured()))
-        .redirects(run.whole().redirects(run.measured()))
-        .counters(judged.counters())
-        .distributions(run.whole().distributions())
-        .drones(drones)
-        .timeline(aggregation.intervals())
-        .probes(probed.probes())
-        .costs(run.costs())
-        .statements(diagnosis.statements())
-        .targetSeries(target.thinned())
-        .findings(diagnosis.findings())
-        .requestLocations(diagnosis.requestLocations())
-        .profiles(diagnosis.profiles())
-        .ledgers(end.verified().ledgers())
-        .losses(end.losses())
-        .build();
+    RunReport report =
+        RunReportData.builder(info, evaluation.verdict())
+            .validity(evaluation.validity())
+            .faults(
+                Stream.concat(evaluation.faults().stream(), diagnosis.faults().stream()).toList())
+            .elapsed(end.loadTime().orElse(Duration.ofSeconds(aggregation.covered())))
+            .iterationTotals(end.totals())
+            .workloadTotals(end.workloads())
+            .rates(new MeasuredRates(run).rates())
+            .measured(run.measured())
+            .warmUp(warmUp)
+            .thresholds(evaluation.thresholds())
+            .disruptions(recoveries.results(run.periods(), this::excused, order()::checks))
+            .errors(aggregation.whole().errors())
+            .slowest(aggregation.whole().slowest())
+            .slowestTraced(aggregation.slowestTraced())
+            .checks(order().checks(run.whole().checks()))
+            .connections(run.whole().connections(run.measured()))
+            .redirects(run.whole().redirects(run.measured()))
+            .counters(judged.counters())
+            .distributions(run.whole().distributions())
+            .drones(drones)
+            .timeline(aggregation.intervals())
+            .probes(probed.probes())
+            .costs(run.costs())
+            .statements(diagnosis.statements())
+            .targetSeries(target.thinned())
+            .findings(diagnosis.findings())
+            .requestLocations(diagnosis.requestLocations())
+            .profiles(diagnosis.profiles())
+            .ledgers(end.verified().ledgers())
+            .losses(end.losses())
+            .build();
+    return report.verdict() == Verdict.FAILED && TestFault.explainAll(report)
+        ? RunReportData.toBuilder(report).verdict(Verdict.INCONCLUSIVE).build()
+        : report;
   }
 
   private Set<String> waits() {
@@ -394,17 +416,17 @@ public final class RunResults {
   }
 
   /** Returns the measurements of a disruption's excused period. */
-  private Measurements during(String disruption) {
-    return measurements(excused(disruption).aggregation, periodsDuring(disruption));
+  private Measurements excused(String disruption) {
+    return Objects.requireNonNull(excused.get(disruption)).get();
   }
 
-  private Excused excused(String disruption) {
-    return Objects.requireNonNull(excused.get(disruption), disruption);
+  private Measurements during(String disruption) {
+    return measurements(Objects.requireNonNull(during.get(disruption)), periodsDuring(disruption));
   }
 
   private LoadPeriods periodsDuring(String disruption) {
-    Excused period = excused(disruption);
-    return periods(period.aggregation, plan.get().during(period.disruption));
+    RunPlan seen = plan.get().during(recoveries.during(disruption));
+    return periods(Objects.requireNonNull(during.get(disruption)), seen);
   }
 
   private LoadPeriods periods(RunAggregator of) {

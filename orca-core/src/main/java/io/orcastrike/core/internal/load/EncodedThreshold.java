@@ -43,7 +43,8 @@ public record EncodedThreshold(
     @JsonSetter(nulls = Nulls.SET) @Nullable Duration until,
     @JsonSetter(nulls = Nulls.SET) @Nullable String during,
     @JsonSetter(nulls = Nulls.SET) @Nullable Duration over,
-    boolean aborts) {
+    boolean aborts,
+    boolean isByCount) {
   /** Encodes a threshold. */
   public static EncodedThreshold of(Threshold threshold) {
     Metric metric = threshold.metric();
@@ -66,6 +67,7 @@ public record EncodedThreshold(
         .during(threshold.during().orElse(null))
         .over(threshold.over().map(EncodedThreshold::capped).orElse(null))
         .aborts(threshold.aborts())
+        .isByCount(Inspection.isByCount(threshold))
         .build();
   }
 
@@ -89,6 +91,7 @@ public record EncodedThreshold(
     threshold = until == null ? threshold : threshold.until(until);
     threshold = during == null ? threshold : threshold.during(during);
     threshold = over == null ? threshold : threshold.over(over);
+    threshold = isByCount ? threshold.byCount() : threshold;
     return aborts ? threshold.abort() : threshold;
   }
 

@@ -153,10 +153,10 @@ public final class RunPlan {
 
   /**
    * Returns the plan as the thresholds that apply during a disruption see it: the roles are
-   * reversed, and all time outside the disruption's period is excused.
+   * reversed, and all time outside their period is excused.
    */
-  public RunPlan during(PlannedDisruption disruption) {
-    ExcusedPeriods rest = ExcusedPeriods.around(span(plan, disruption));
+  public RunPlan during(ExcusedPeriods.Span period) {
+    ExcusedPeriods rest = ExcusedPeriods.around(period);
     return new RunPlan(part, plan, thresholds, schedules, disruptions, rest);
   }
 

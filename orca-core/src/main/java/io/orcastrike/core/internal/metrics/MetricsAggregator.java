@@ -250,6 +250,25 @@ public final class MetricsAggregator {
         .sum();
   }
 
+  /** Tells whether a scenario's step has a name, or has run only within groups of that name. */
+  public boolean isWithin(String scenario, String step, String name) {
+    return isWithin(scenario, step, name, new HashSet<>());
+  }
+
+  private boolean isWithin(String scenario, String step, String name, Set<String> seen) {
+    if (step.equals(name) || !seen.add(step)) {
+      return true;
+    }
+    List<String> parents =
+        keysByStep.getOrDefault(step, List.of()).stream()
+            .filter(key -> key.scenario().equals(scenario))
+            .map(SeriesKey::parent)
+            .toList();
+    return !step.isEmpty()
+        && !parents.isEmpty()
+        && parents.stream().allMatch(parent -> isWithin(scenario, parent, name, seen));
+  }
+
   /** Tells whether only the logins of shared tokens have made the requests of a name. */
   public boolean isSharedLogin(String step) {
     mergeTimes();

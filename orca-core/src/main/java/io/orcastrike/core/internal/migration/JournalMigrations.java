@@ -18,7 +18,8 @@ public final class JournalMigrations {
               JournalMigrations::to36,
               JournalMigrations::to37,
               JournalMigrations::to38,
-              JournalMigrations::to39));
+              JournalMigrations::to39,
+              JournalMigrations::to40));
 
   private JournalMigrations() {}
 
@@ -62,17 +63,26 @@ public final class JournalMigrations {
 
   /** A threshold could not apply during a disruption. */
   private static void to38(ObjectNode entry) {
-    for (String path : List.of("/plan/thresholds", "/settings/overrides/thresholds")) {
-      for (JsonNode each : entry.at(path)) {
-        if (each instanceof ObjectNode threshold) {
-          threshold.putNull("during");
-        }
-      }
-    }
+    forEachThreshold(entry, threshold -> threshold.putNull("during"));
   }
 
   private static void to39(ObjectNode entry) {
     SettingsOfFormat13.convert(entry.at("/settings/overrides"));
+  }
+
+  /** A threshold could not ask to be judged only by count. */
+  private static void to40(ObjectNode entry) {
+    forEachThreshold(entry, threshold -> threshold.put("isByCount", false));
+  }
+
+  private static void forEachThreshold(ObjectNode entry, Consumer<ObjectNode> change) {
+    for (String path : List.of("/plan/thresholds", "/settings/overrides/thresholds")) {
+      for (JsonNode each : entry.at(path)) {
+        if (each instanceof ObjectNode threshold) {
+          change.accept(threshold);
+        }
+      }
+    }
   }
 
   private static void addSuspicion(JsonNode redirects) {

@@ -21,13 +21,15 @@ public final class ResultMigrations {
               ResultMigrations::unchanged,
               ResultMigrations::unchanged,
               ResultMigrations::to14,
-              ResultMigrations::unchanged));
+              ResultMigrations::unchanged,
+              ResultMigrations::to16));
 
   public static final Migrations HISTORY =
       new Migrations(
           9,
           List.of(
               SecretsOfFormat9::maskRecord,
+              ResultMigrations::unchanged,
               ResultMigrations::unchanged,
               ResultMigrations::unchanged,
               ResultMigrations::unchanged,
@@ -59,6 +61,15 @@ public final class ResultMigrations {
   private static void to14(ObjectNode result) {
     SettingsOfFormat13.convert(result.path("info"));
     SettingsOfFormat13.convert(result.at("/baseline/reference/info"));
+  }
+
+  /** Iterations that were cut off were not known to be overdue. */
+  private static void to16(JsonNode node) {
+    if (node instanceof ObjectNode fault
+        && fault.path("kind").asText().equals("IterationsInterrupted")) {
+      fault.put("areOverdue", false);
+    }
+    node.forEach(ResultMigrations::to16);
   }
 
   /** The next format adds only what may be missing. */

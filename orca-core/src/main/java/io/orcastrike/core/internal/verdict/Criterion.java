@@ -67,9 +67,8 @@ record Criterion(Threshold threshold, Selector of, MetricReader reader) {
     return reader.quantity() != Quantity.PER_CASE;
   }
 
-  /** Tells whether a second lies between the threshold's {@code from} and {@code until}. */
   boolean covers(int second) {
-    return second >= threshold.from().toSeconds() && endsAfter(second);
+    return Selection.includes(threshold, second);
   }
 
   boolean endsAfter(int second) {

@@ -82,7 +82,7 @@ record DronesApart(Measurements run) {
   private Optional<Fault> slowAlone(Breach breach) {
     ThresholdResult result = ThresholdResults.worst(breach.result());
     long limit = Math.round(result.bound() * 1e3);
-    double allowance = PoolWaits.allowance(breach.threshold());
+    double allowance = SlowTime.allowance(breach.threshold());
     return worst(
             PoolWaits.series(result, SeriesKey.Kind.REQUEST, SeriesKey::step)
                 .and(key -> key.outcome() == IterationOutcome.SUCCEEDED),

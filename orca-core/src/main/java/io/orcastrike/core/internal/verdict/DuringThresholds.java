@@ -2,55 +2,49 @@ package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.RunPlan;
-import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.verdict.ThresholdEvaluators.Planned;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.ThresholdResult;
-import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.internal.ThresholdResultData;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /**
  * The thresholds that apply {@linkplain Threshold#during during} a disruption. Each is judged like
- * any other, but on a run that has only the excused period of its disruption.
+ * any other, but on a run that has only the {@linkplain Recoveries#during period} of its
+ * disruption.
  *
  * <p>Used by one thread at a time.
  */
-public final class DuringThresholds {
-  private final Duration maxLag;
+final class DuringThresholds {
   private final Function<String, Measurements> during;
   private final List<OfPeriod> all;
 
   /**
    * Takes the plan of a run.
    *
-   * @param maxLag delays of the drones up to this do not change the verdict
-   * @param during returns the measurements of a disruption's excused period
+   * @param during returns the measurements of a disruption's period
    */
-  public DuringThresholds(RunPlan run, Duration maxLag, Function<String, Measurements> during) {
-    this.maxLag = maxLag;
+  DuringThresholds(
+      RunPlan run, ThresholdEvaluators evaluators, Function<String, Measurements> during) {
     this.during = during;
-    ThresholdEvaluators evaluators = new ThresholdEvaluators(run.plan(), new Slowdowns());
     this.all =
         run.disruptions().stream()
             .flatMap(
                 disruption ->
                     run.thresholds().stream()
                         .filter(it -> it.during().equals(Optional.of(disruption.name())))
-                        .map(it -> new OfPeriod(it, evaluators.of(it, Origin.PLAN))))
+                        .map(it -> new OfPeriod(it, evaluators.of(it))))
             .toList();
   }
 
   /**
-   * Adds what the excused period of a disruption has of a second. Call once for each second of the
-   * run, in order.
+   * Adds what the period of a disruption has of a second. Call once for each second of the run, in
+   * order.
    */
-  public void add(String disruption, LoadPeriods periods, Second second) {
-    GeneratorLag lag = new GeneratorLag(second, maxLag);
+  void add(String disruption, LoadPeriods periods, GeneratorLag lag) {
     all.stream()
         .filter(each -> each.disruption.equals(disruption))
         .forEach(each -> each.evaluator.add(periods, lag));

@@ -1,10 +1,7 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Inspection;
-import io.orcastrike.api.Metric;
-import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
-import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
@@ -18,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Evaluates a threshold for the requests of each name, which are not known before the run. The
@@ -32,13 +30,11 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
       List.of(State.FAILED, State.UNDECIDED, State.INCONCLUSIVE, State.PASSED, State.NO_DATA);
 
   private final Threshold threshold;
-  private final List<String> exempted;
 
   private final Map<String, ThresholdTracker> trackers = new TreeMap<>();
 
   EachRequestEvaluator(Threshold threshold) {
     this.threshold = threshold;
-    exempted = Inspection.exempted(threshold.metric());
   }
 
   @Override
@@ -46,17 +42,13 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
     Stats run = lag.second().measured();
     for (Stats request : scenario().map(run::scenario).orElse(run).requests()) {
       String name = request.name();
-      if (request.count() > 0 && !trackers.containsKey(name) && !skips(name, lag.second())) {
+      if (request.count() > 0
+          && !trackers.containsKey(name)
+          && Selection.covers(threshold, name, lag.second().counts())) {
         trackers.put(name, tracker(name));
       }
     }
     trackers.values().forEach(each -> each.add(periods, lag));
-  }
-
-  /** One login serves many users, so its time says little about theirs. */
-  private boolean skips(String name, Second second) {
-    return exempted.contains(name)
-        || (threshold.metric() instanceof Metric.Latency && second.counts().isSharedLogin(name));
   }
 
   private Optional<String> scenario() {
@@ -64,8 +56,7 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
   }
 
   private ThresholdTracker tracker(String name) {
-    Selector of = new Selector(scenario(), Selector.Scope.EACH_REQUEST, Optional.of(name));
-    return new ThresholdTracker(threshold, Origin.PLAN, of);
+    return new ThresholdTracker(threshold, Origin.PLAN, Selection.request(scenario(), name));
   }
 
   @Override
@@ -90,17 +81,22 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
           .remark(new Remark.NamesMerged())
           .build();
     }
-    List<ThresholdResult> requests =
-        trackers.values().stream()
-            .map(each -> withMergedNames(each.result(run, missing, periods), run))
-            .sorted(worstFirst(periods))
-            .toList();
-    if (requests.isEmpty()) {
+    if (trackers.isEmpty()) {
+      boolean exemptsNone = Inspection.exempted(threshold.metric()).isEmpty();
       return ThresholdResultData.builder(threshold, Origin.PLAN, State.NO_DATA)
-          .remark(exempted.isEmpty() ? new Remark.NoNamedRequest() : new Remark.NotMeasured())
+          .remark(exemptsNone ? new Remark.NoNamedRequest() : new Remark.NotMeasured())
           .build();
     }
+    Stream<ThresholdResult> requests =
+        trackers.values().stream()
+            .map(it -> withMergedNames(it.result(run, missing, periods), run));
+    return worst(threshold, requests, periods);
+  }
 
+  /** Returns the result of a threshold from those of its names, of which there is at least one. */
+  static ThresholdResult worst(
+      Threshold threshold, Stream<ThresholdResult> names, FailurePeriods periods) {
+    List<ThresholdResult> requests = names.sorted(worstFirst(periods)).toList();
     State state = requests.getFirst().state();
     ThresholdResultDataBuilder worst =
         ThresholdResultData.toBuilder(requests.getFirst()).requests(requests);

@@ -87,7 +87,8 @@ record ExpiredSessions(Measurements run) {
   private ThresholdResult failure(RedirectStreak streak, Fault fault, FailurePeriods periods) {
     String name = streak.request().name();
     int from = streak.isLockedOut() ? 0 : (int) Math.ceilDiv(streak.fromMicros(), SECOND);
-    Threshold threshold = Metric.redirected(name).below(1).from(Duration.ofSeconds(from));
+    Threshold threshold =
+        Default.REDIRECTS.on(Metric.redirected(name)).from(Duration.ofSeconds(from));
     return ThresholdResultData.builder(threshold, Origin.DEFAULT, State.FAILED)
         .step(name)
         .observed(1)

@@ -92,20 +92,21 @@ final class GeneratorLag {
           times.sample(shortened(of, measured.values.build()));
       case ShareReader.Errors errors -> {
         // A call that the drones spoiled is no proof that the request can succeed.
-        long own = failures(of);
+        long own = Math.min(failures(of), Math.round(measured.amount));
         yield measured.minus(Sample.of(own, errors.needsSuccess() ? own : 0));
       }
       case ShareReader.LostConnections _ -> measured.minus(Sample.of(lostAfterFreeze(of), 0));
       case ShareReader.FailedTime time -> {
         long ofAll =
             second.counts().series(time::isFailure).stream().mapToLong(SeriesStats::timeouts).sum();
-        double own = (double) timeouts(of, ofAll);
+        double own = Math.min(measured.badCases, (double) timeouts(of, ofAll));
         yield measured.minus(
             Sample.of(measured.amount * own / Math.max(1, measured.badCases), 0, own));
       }
       case ShareReader.Dropped dropped -> {
         double own =
             workloads.stream()
+                .filter(_ -> dropped.lifts().at(second.number()).isEmpty())
                 .filter(each -> dropped.workloads().test(each.name()))
                 .mapToDouble(this::drops)
                 .sum();

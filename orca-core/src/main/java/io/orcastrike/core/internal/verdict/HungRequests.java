@@ -144,7 +144,7 @@ final class HungRequests {
     return counted.computeIfAbsent(
         new Name(key.workload(), key.scenario(), key.step()),
         name ->
-            ErrorLimits.mayAlwaysFail(plan, name.scenario, name.step)
+            Default.mayAlwaysFail(plan, name.scenario, name.step)
                 ? List.of()
                 : Stream.of(name, name.ofScenario()).distinct().toList());
   }

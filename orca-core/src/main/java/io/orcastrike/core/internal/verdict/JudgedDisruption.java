@@ -6,6 +6,7 @@ import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Threshold.Kind;
+import io.orcastrike.api.internal.Durations;
 import io.orcastrike.core.internal.load.DisruptionEvent;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.verdict.TroubleFinder.Trouble;
@@ -96,8 +97,24 @@ final class JudgedDisruption {
     return state() == DisruptionResult.State.RETURNED;
   }
 
-  private boolean overran() {
-    return events.getLast().at().toMillis() > span.until() * 1_000L;
+  /** Returns the excused period, extended for as long as the code runs. */
+  Span during() {
+    int until =
+        switch (state()) {
+          case UNFINISHED -> Integer.MAX_VALUE;
+          case RETURNED, THREW -> Math.max(span.until(), (int) Math.ceil(endedAt()));
+          case NOT_BEGUN, SKIPPED -> events.isEmpty() ? span.until() : span.from();
+        };
+    return new Span(span.from(), until);
+  }
+
+  private double endedAt() {
+    return Durations.seconds(events.getLast().at());
+  }
+
+  /** The load has not tested what the code did after its end. */
+  private boolean outlastedLoad(LoadPeriods periods) {
+    return endedAt() >= periods.end();
   }
 
   /** That the service did not notice is known only at the limit, and only if it was called. */
@@ -106,7 +123,7 @@ final class JudgedDisruption {
         && measured.isBack()
         && (measured.seconds() > 0
             || (periods.end() >= span.until()
-                && measured.servedCalmlyAfter(events.getLast().at())));
+                && measured.servedCalmlyAfter(endedAt() < span.until() ? endedAt() : 0)));
   }
 
   /** Returns what became of it, without the figures of its excused period. */
@@ -150,7 +167,7 @@ final class JudgedDisruption {
     if (lacksData) {
       return new Remark.DataMissing();
     }
-    if (overran()) {
+    if (outlastedLoad(periods)) {
       return new Remark.CodeOverran();
     }
     return isBack(periods) && !passes(measured.secondsUntilSeen())
@@ -172,7 +189,6 @@ final class JudgedDisruption {
     };
   }
 
-  /** Code that waits for the service overruns if the service does, which is the service's fault. */
   private State judge(LoadPeriods periods, boolean isPartial) {
     if (!hasReturned()) {
       return State.INCONCLUSIVE;
@@ -181,7 +197,7 @@ final class JudgedDisruption {
       return passes(bestSeconds()) ? State.UNDECIDED : State.FAILED;
     }
     boolean seenInTime = isBack(periods) && passes(measured.secondsUntilSeen());
-    return seenInTime && !overran() && !isPartial ? State.PASSED : State.INCONCLUSIVE;
+    return seenInTime && !outlastedLoad(periods) && !isPartial ? State.PASSED : State.INCONCLUSIVE;
   }
 
   private long bestSeconds() {
@@ -237,9 +253,8 @@ final class JudgedDisruption {
 
   /**
    * Tells whether the test or the leader may be why another threshold failed. Code that has not
-   * returned may have kept the service down. Code that overran although the service was back, or
-   * that began too late, may have disturbed it outside the excused period: until as long after its
-   * return as the service may take to recover.
+   * returned may have kept the service down. Code that Orca began too late may have disturbed it
+   * outside the excused period: until as long after its return as the service may take to recover.
    */
   boolean mayHaveBroken(ThresholdResult other) {
     long from = other.period().map(it -> it.from().toSeconds()).orElse((long) span.from());
@@ -249,9 +264,10 @@ final class JudgedDisruption {
     if (!hasReturned()) {
       return true;
     }
-    boolean wasOutside =
-        passes(measured.seconds()) ? overran() : passes(measured.seconds() - lateSeconds());
-    return wasOutside
+
+    long lasted = Math.max(measured.seconds(), (long) Math.ceil(endedAt()) - span.from() - 1L);
+    return !passes(lasted)
+        && passes(lasted - lateSeconds())
         && other.during().isEmpty()
         && from <= events.getLast().at().plus(Inspection.limit(threshold)).toSeconds();
   }

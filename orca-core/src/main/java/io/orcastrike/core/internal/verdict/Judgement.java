@@ -41,7 +41,10 @@ final class Judgement {
     this.origin = origin;
     this.run = run;
     this.makers = Selection.makers(run.plan(), criterion.of(), run.whole());
-    this.totals = Selection.hasPeriod(threshold) ? Optional.empty() : reader.whole(run);
+    this.totals =
+        Selection.hasPeriod(threshold)
+            ? Optional.empty()
+            : reader.whole(run, tracks.measured().sum());
     this.measured = whole(tracks.measured());
   }
 

@@ -24,7 +24,7 @@ import java.util.OptionalLong;
  * <p>Used by one thread at a time.
  */
 final class LeakDefault {
-  private static final Threshold NO_LEAKS = Metric.checkRate(LeakNames.CHECK).atLeast(1);
+  private static final Threshold NO_LEAKS = Default.LEAKS.on(Metric.checkRate(LeakNames.CHECK));
 
   private final boolean allowsLeaks;
   private final boolean judgesOwnMarks;
@@ -33,10 +33,7 @@ final class LeakDefault {
   private Optional<Stretch> leaked = Optional.empty();
 
   LeakDefault(Plan plan) {
-    allowsLeaks =
-        plan.thresholds().stream()
-            .filter(each -> each.from().isZero() && each.until().isEmpty())
-            .anyMatch(each -> each.metric().equals(NO_LEAKS.metric()) && each.bound() < 1);
+    allowsLeaks = !Default.LEAKS.lifts(plan, NO_LEAKS.metric()).isEmpty();
     judgesOwnMarks =
         plan.thresholds().stream()
             .anyMatch(each -> each.metric().equals(Metric.share(LeakNames.OWN_MARKS)));

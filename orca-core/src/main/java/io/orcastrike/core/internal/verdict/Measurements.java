@@ -4,7 +4,6 @@ import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Iterations;
 import io.orcastrike.api.Metric;
 import io.orcastrike.api.Selector;
-import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
@@ -79,23 +78,6 @@ public record Measurements(
   /** Returns the figures that a metric looks at. */
   Stats select(Selector of) {
     return figures.select(of);
-  }
-
-  /**
-   * Returns the plan's thresholds of one kind that judge a scenario while it has load, or whose
-   * time is yet to come.
-   */
-  Stream<Threshold> limits(Threshold.Kind kind, String scenario) {
-    List<Schedule> workloads =
-        Selection.workloads(plan(), new Selector(Optional.of(scenario), Optional.empty()));
-    return plan().plan().thresholds().stream()
-        .filter(each -> each.metric().kind() == kind)
-        .filter(each -> Inspection.selector(each.metric()).covers(scenario))
-        .filter(
-            each ->
-                !Selection.hasPeriod(each)
-                    || periods.seconds(workloads, each) > 0
-                    || each.from().toSeconds() >= periods.end());
   }
 
   /** Returns the iterations of a workload after its warm-up. */

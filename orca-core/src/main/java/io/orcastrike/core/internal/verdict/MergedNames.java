@@ -1,7 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Metric;
-import io.orcastrike.api.Selector;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Stats;
@@ -44,8 +43,7 @@ record MergedNames(Measurements run) {
   }
 
   private Stats requests(Optional<String> scenario) {
-    return run.select(
-        new Selector(scenario, Selector.Scope.EACH_REQUEST, Optional.of(Stats.OTHER)));
+    return run.select(Selection.request(scenario, Stats.OTHER));
   }
 
   private long failedChecks() {

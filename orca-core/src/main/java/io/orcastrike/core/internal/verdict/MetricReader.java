@@ -31,13 +31,18 @@ sealed interface MetricReader permits ShareReader, StatisticReader, TotalReader 
     return quantity() == Quantity.COUNT;
   }
 
+  /** Returns the thresholds whose requests and seconds the reader of a default leaves out. */
+  default Coverage lifts() {
+    return Coverage.NONE;
+  }
+
   /** Measures a second. */
   Sample sample(RunPlan plan, Second second);
 
   /**
    * Measures the whole run from its totals, if those are more exact than the sum of its seconds.
    */
-  default Optional<Sample> whole(Measurements run) {
+  default Optional<Sample> whole(Measurements run, Sample sum) {
     return Optional.empty();
   }
 

@@ -2,8 +2,7 @@ package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Selector;
-import io.orcastrike.api.Statistic;
-import io.orcastrike.api.Threshold;
+import io.orcastrike.api.Threshold.Kind;
 import io.orcastrike.api.client.Phase;
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.core.internal.metrics.SeriesCount;
@@ -24,17 +23,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Decides whether thresholds on time failed, or calls were long, only because requests waited for
- * one of the test's own connections. A slow service fills any pool, so a long wait alone shows
- * nothing.
+ * Decides whether thresholds failed, or calls were long, only because requests waited for one of
+ * the test's own connections. A slow service fills any pool, so a long wait alone shows nothing.
  *
  * <p>The time of a request without its wait is not recorded. It is estimated from the other phases,
  * each without its slowest calls.
  */
 record PoolWaits(Measurements run) {
-  /** The share of slow calls that is allowed under a threshold that is not on a percentile. */
-  private static final double USUAL_ALLOWANCE = 0.05;
-
   /** The least time of a call that spans a stall, whose start is rounded to a second. */
   private static final long LONG_MICROS = (StallDetector.MIN_SECONDS - 1) * 1_000_000L;
 
@@ -85,7 +80,7 @@ record PoolWaits(Measurements run) {
     return run.whole().times(key -> key.scenario().equals(scenario) && key.step().equals(step));
   }
 
-  /** Returns the wait if it explains every one of the failed thresholds on the time of requests. */
+  /** Returns the wait if it explains every threshold that failed on times or timeouts. */
   Optional<Fault.PoolWait> fault(List<Breach> unmet) {
     List<Optional<Fault.PoolWait>> waits =
         unmet.stream()
@@ -99,11 +94,11 @@ record PoolWaits(Measurements run) {
             .max(Comparator.comparing(Fault.PoolWait::serviceTime));
   }
 
-  /** Tries to explain each request, or set of requests, that broke a threshold on time. */
+  /** Tries to explain each request, or set of requests, that broke a threshold. */
   private Stream<Optional<Fault.PoolWait>> explain(Breach breach) {
     ThresholdResult result = breach.result();
     Selector of = Inspection.selector(breach.threshold().metric());
-    if (of.scope() == Selector.Scope.ITERATIONS
+    if ((of.scope() == Selector.Scope.ITERATIONS && result.kind() == Kind.LATENCY)
         || (of.step().isPresent() && run.select(of).kind() == Stats.Kind.GROUP)) {
       return Stream.empty(); // only requests have phases
     }
@@ -111,11 +106,26 @@ record PoolWaits(Measurements run) {
       case LATENCY ->
           ThresholdResults.byRequest(result)
               .filter(each -> each.state() == ThresholdResult.State.FAILED)
-              .map(each -> explain(each, allowance(breach.threshold()), result.bound() * 1e3));
+              .map(
+                  each ->
+                      explain(each, SlowTime.allowance(breach.threshold()), result.bound() * 1e3));
       case SLOWDOWN ->
-          Stream.of(explain(result, USUAL_ALLOWANCE, result.bound() * TimeCounts.FLOOR_MICROS));
+          Stream.of(
+              explain(result, SlowTime.USUAL_ALLOWANCE, result.bound() * TimeCounts.FLOOR_MICROS));
+      case ERROR_RATE, FAILED_TIME ->
+          ThresholdResults.byRequest(result)
+              .filter(each -> each.state() == ThresholdResult.State.FAILED)
+              .flatMap(
+                  each ->
+                      timeout(each)
+                          .map(it -> explain(each, SlowTime.USUAL_ALLOWANCE, it / 2))
+                          .stream());
       default -> Stream.empty();
     };
+  }
+
+  private Optional<Double> timeout(ThresholdResult result) {
+    return ThresholdResults.timeoutMicros(result, run.measured());
   }
 
   /** Returns the wait if it was most of the time, and the rest is below the limit. */
@@ -125,7 +135,8 @@ record PoolWaits(Measurements run) {
         series(result, SeriesKey.Kind.REQUEST, SeriesKey::step)
             .and(key -> key.outcome() != IterationOutcome.INTERRUPTED);
     Distribution all = run.whole().times(requests);
-    double waited = times(result, Phase.POOL_WAIT).sum();
+    Distribution waits = times(result, Phase.POOL_WAIT);
+    double waited = waits.sum();
     if (2 * waited <= all.sum() || all.isEmpty()) {
       return Optional.empty();
     }
@@ -138,29 +149,24 @@ record PoolWaits(Measurements run) {
             .map(each -> times(result, each))
             .toList();
     double inPhases = phases.stream().mapToDouble(Distribution::sum).sum();
+    long usual = phases.stream().mapToLong(each -> longest(each, slowShare * rest)).sum();
+    // The test causes a timeout if, after the wait, even a usual response would come too late.
+    long ofTest =
+        timeout(result).map(it -> waits.countFrom((long) (0.998 * it) - usual)).orElse(0L);
+    long failed = run.whole().count(requests.and(key -> key.outcome() == IterationOutcome.FAILED));
     // The time outside of phases is a small overhead of every call. But without phases, or where a
     // failure cut one short, a few calls may have all of it (Markov's inequality).
-    boolean isOverhead =
-        inPhases > 0
-            && run.whole().count(requests.and(key -> key.outcome() == IterationOutcome.FAILED))
-                == 0;
+    boolean isOverhead = inPhases > 0 && ofTest >= failed;
     double micros =
-        phases.stream().mapToLong(each -> longest(each, slowShare * rest)).sum()
+        usual
             + Math.max(0, rest - inPhases)
                 / Math.max(1, all.count() * (isOverhead ? 1 : slowShare));
-    return micros < limitMicros
+    boolean isOfTime = result.kind() == Kind.LATENCY || result.kind() == Kind.SLOWDOWN;
+    return micros < limitMicros && (isOfTime || ofTest >= failed)
         ? Optional.of(
             new Fault.PoolWait(
                 Math.min(1, waited / all.sum()), Durations.ofMicros(Math.round(micros))))
         : Optional.empty();
-  }
-
-  static double allowance(Threshold threshold) {
-    return switch (threshold.metric().statistic().orElseThrow()) {
-      case Statistic.Percentile(double percent) -> 1 - percent / 100;
-      case Statistic.Max _ -> 0;
-      case Statistic.Mean _ -> USUAL_ALLOWANCE;
-    };
   }
 
   private double shareOfLoad(FailurePeriod period) {

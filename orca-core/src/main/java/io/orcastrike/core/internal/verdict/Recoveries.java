@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Function;
@@ -92,6 +93,11 @@ public final class Recoveries {
           .apply(each)
           .add(lag.second(), troubles, of -> finder.outcome(of, periods, lag), nextStart);
     }
+  }
+
+  /** Returns the period that thresholds with {@code during} judge, as far as it is known by now. */
+  public Span during(String name) {
+    return Objects.requireNonNull(byName.get(name)).during();
   }
 
   /** Notes what the code of a disruption has done. */

@@ -6,7 +6,6 @@ import io.orcastrike.core.internal.verdict.TroubleFinder.Outcome;
 import io.orcastrike.core.internal.verdict.TroubleFinder.Trouble;
 import io.orcastrike.result.internal.period.ExcusedPeriods.Span;
 import io.orcastrike.result.internal.wording.RequestTotals;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -144,9 +143,9 @@ final class RecoveryTrack {
     return state instanceof Seen seen ? seen.second - excused.from() : 0;
   }
 
-  /** Tells whether there was no trouble, and a request succeeded between a moment and the limit. */
-  boolean servedCalmlyAfter(Duration moment) {
-    return state instanceof Untroubled(int lastServed) && lastServed * 1_000L >= moment.toMillis();
+  /** Tells whether there was no trouble, and a request succeeded between a second and the limit. */
+  boolean servedCalmlyAfter(double second) {
+    return state instanceof Untroubled(int lastServed) && lastServed >= second;
   }
 
   /** Tells whether all that had trouble has succeeded since. */

@@ -13,8 +13,7 @@ import io.orcastrike.result.internal.ThresholdResultData;
 record RedirectEvaluator(Threshold threshold) implements ThresholdEvaluator {
   /** Tells whether the plan has such a threshold, which replaces the default and the warning. */
   static boolean isPlanned(Measurements run, String request) {
-    return run.plan().plan().thresholds().stream()
-        .anyMatch(each -> each.metric().equals(Metric.redirected(request)));
+    return !Default.REDIRECTS.lifts(run.plan().plan(), Metric.redirected(request)).isEmpty();
   }
 
   @Override

@@ -1,16 +1,18 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.api.Plan;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.verdict.HungRequests.LastingFailure;
 import io.orcastrike.result.Fault;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -25,26 +27,36 @@ public final class RunEvaluator {
   private final Duration maxLag;
   private final RunThresholds thresholds;
 
-  private final StallDetector stalls = new StallDetector();
+  private final ThresholdEvaluators evaluators;
+  private final DuringThresholds during;
   private final HungRequests hungRequests;
 
   /**
    * Creates the evaluator for a plan.
    *
    * @param maxLag delays of the drones up to this do not change the verdict
+   * @param measurementsDuring returns those of a disruption's {@linkplain Recoveries#during period}
    */
-  public RunEvaluator(Plan plan, DuringThresholds during, Duration maxLag) {
+  public RunEvaluator(
+      RunPlan run, Duration maxLag, Function<String, Measurements> measurementsDuring) {
     this.maxLag = maxLag;
-    this.thresholds = new RunThresholds(plan, during);
-    this.hungRequests = new HungRequests(plan);
+    this.evaluators = new ThresholdEvaluators(run.plan());
+    this.during = new DuringThresholds(run, evaluators, measurementsDuring);
+    this.thresholds = new RunThresholds(evaluators, during);
+    this.hungRequests = new HungRequests(run.plan());
   }
 
   /** Adds a second. Call once for each, in order. */
   public void add(LoadPeriods periods, Second second) {
     GeneratorLag lag = new GeneratorLag(second, maxLag);
+    evaluators.add(periods, lag);
     thresholds.add(periods, lag);
-    stalls.add(periods, lag.all());
     hungRequests.add(lag);
+  }
+
+  /** Adds what the period of a disruption has of the second that was added last. */
+  public void addDuring(String disruption, LoadPeriods periods, Second second) {
+    during.add(disruption, periods, new GeneratorLag(second, maxLag));
   }
 
   /** Returns the first threshold that demands the run to end now. */
@@ -74,19 +86,25 @@ public final class RunEvaluator {
   /**
    * Returns the verdict of a run that has ended.
    *
+   * @param warmUp the figures of its warm-up
    * @param mergedNames a few of the names that could not be kept apart
    * @param recoveries the results of the thresholds on {@link Recoveries}
    * @param withoutBlame is {@link Recoveries#withoutBlame}
    */
   public Evaluation evaluate(
       Measurements run,
+      Stats warmUp,
       RunEnd end,
       List<String> mergedNames,
       List<ThresholdResult> recoveries,
       UnaryOperator<ThresholdResult> withoutBlame) {
     ValidityCheck check = new ValidityCheck(run, maxLag);
+    StallDetector stalls = evaluators.stalls();
     // Without the load, a silence may be the drones' own.
-    List<LastingFailure> lasting = check.faults().isEmpty() ? lasting(run) : List.of();
+    List<LastingFailure> lasting =
+        check.faults().isEmpty()
+            ? Stream.concat(stalls.hangs(run), hungRequests.lasting(run)).toList()
+            : List.of();
     RunThresholds.Judged judged =
         thresholds.atEnd(run, end, lasting, stalls.faults(run, List.of()));
     List<ThresholdResult> results =
@@ -102,15 +120,14 @@ public final class RunEvaluator {
     faults.addAll(rules.usersLeft());
     faults.addAll(judged.warnings());
     if (rules.verdict() == Verdict.PASSED) {
-      faults.addAll(new Warnings(run).unjudgedFailures());
+      faults.addAll(new UnjudgedTrouble(run).failures());
     }
-    stalls.faults(run, judged.results()).stream()
-        .filter(it -> isJudged(it, run))
-        .forEach(faults::add);
+    faults.addAll(stalls.faults(run, judged.results()));
     if (rules.isValid() && !stalls.hasStalled(run)) {
       PoolWaits waits = new PoolWaits(run);
       waits.fault(judged.unmet()).map(Fault.class::cast).or(waits::queued).ifPresent(faults::add);
     }
+    faults.addAll(new UnjudgedTrouble(run).slowInWarmUp(warmUp));
     faults.addAll(new Warnings(run).all(end, rules.isValid()));
     new MergedNames(run)
         .fault(mergedNames)
@@ -118,33 +135,5 @@ public final class RunEvaluator {
         .ifPresent(faults::add);
     check.frozen().ifPresent(faults::add);
     return new Evaluation(rules.verdict(), rules.validity(faults), faults, results);
-  }
-
-  /**
-   * A stall is expected in a time that the thresholds on errors leave out, and none on time judges.
-   */
-  private static boolean isJudged(Fault.Stall stall, Measurements run) {
-    String scenario = stall.place().scenario();
-    return Stream.concat(
-            JudgedTime.of(run.limits(Threshold.Kind.ERROR_RATE, scenario)).stream(),
-            run.limits(Threshold.Kind.LATENCY, scenario).map(JudgedTime::of))
-        .anyMatch(time -> time.overlaps(stall.since(), stall.since().plus(stall.length())));
-  }
-
-  /**
-   * Returns the workloads that hung as a whole, and then the requests that failed until the end.
-   */
-  private List<LastingFailure> lasting(Measurements run) {
-    return Stream.concat(
-            stalls.hangs(run).stream()
-                .map(
-                    it ->
-                        new LastingFailure(
-                            it,
-                            it.since().toSeconds(),
-                            /* timedOut= */ true,
-                            /* mayBeLag= */ false)),
-            hungRequests.lasting(run))
-        .toList();
   }
 }

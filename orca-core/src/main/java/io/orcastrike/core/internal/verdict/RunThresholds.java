@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * <p>Used by one thread at a time.
  */
 final class RunThresholds {
-  private final Slowdowns slowdowns = new Slowdowns();
+
   private final List<Planned> planned;
   private final DefaultThresholds defaults;
   private final LeakDefault leaks;
@@ -38,14 +38,14 @@ final class RunThresholds {
    *
    * @param results of those that decide the verdict
    * @param unmet those of them that did not pass, on the load outside the excused periods
-   * @param warnings the thresholds that were left out, and the defaults that only warn
+   * @param warnings about the thresholds that were left out
    */
   record Judged(List<ThresholdResult> results, List<Breach> unmet, List<Fault> warnings) {}
 
-  RunThresholds(Plan plan, DuringThresholds during) {
-    ThresholdEvaluators all = new ThresholdEvaluators(plan, slowdowns);
+  RunThresholds(ThresholdEvaluators all, DuringThresholds during) {
+    Plan plan = all.plan();
     this.planned = Stream.concat(all.ofLoad().stream(), during.planned().stream()).toList();
-    this.defaults = new DefaultThresholds(plan, all);
+    this.defaults = new DefaultThresholds(plan, all.slowdowns());
     this.leaks = new LeakDefault(plan);
     this.ledgers = all.ofLedgers();
   }
@@ -53,9 +53,6 @@ final class RunThresholds {
   /** Adds a second. Call once for each, in order. */
   void add(LoadPeriods periods, GeneratorLag lag) {
     Second second = lag.second();
-    if (!periods.plan().excused().overlap(second.number(), second.end())) {
-      slowdowns.add(lag);
-    }
     defaults.add(periods, lag);
     planned.forEach(each -> each.evaluator().add(periods, lag));
     leaks.add(second);
@@ -119,19 +116,15 @@ final class RunThresholds {
       } else {
         results.add(result);
         if (result.state() != State.PASSED && result.during().isEmpty()) {
-          unmet.add(new Breach(each.threshold(), result, false));
+          unmet.add(new Breach(each.threshold(), result));
         }
       }
     }
-    List<Fault> warnings = new ArrayList<>();
+
     List<ThresholdResult> usual = results.stream().filter(it -> it.during().isEmpty()).toList();
     for (Breach each : defaults.breaches(run, missing, periods, lasting, usual)) {
-      if (each.isWarning()) {
-        warnings.add(new Fault.DefaultExceeded(each.result()));
-      } else {
-        results.add(each.result());
-        unmet.add(each);
-      }
+      results.add(each.result());
+      unmet.add(each);
     }
     results.addAll(new ExpiredSessions(run).breaches(periods));
     List<ThresholdResult> ofData = new ArrayList<>(verified);
@@ -143,10 +136,10 @@ final class RunThresholds {
         results.add(each);
       }
     }
-    if (!omitted.isEmpty()) {
-      warnings.addFirst(new Fault.ThresholdsOmitted(omitted));
-    }
-    return new Judged(results, unmet, warnings);
+    return new Judged(
+        results,
+        unmet,
+        omitted.isEmpty() ? List.of() : List.of(new Fault.ThresholdsOmitted(omitted)));
   }
 
   private List<ThresholdResult> verify(Measurements run, Verified verified) {

@@ -10,11 +10,9 @@ import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.SeriesKey;
-import io.orcastrike.result.Stats;
-import io.orcastrike.result.internal.StatsData;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** Finds the series and workloads that a metric's selector refers to. */
 final class Selection {
@@ -31,23 +29,31 @@ final class Selection {
   }
 
   /**
-   * Returns the names of a scenario's steps that a metric covers. A group covers the steps inside
-   * it, and the empty name stands for the requests that have none.
+   * Tells whether a threshold measures the requests of a name, if they are in its scenario. One
+   * login serves many users, so its time says little about theirs.
    */
-  static Predicate<String> names(Metric metric, Stats scenario) {
-    Selector of = Inspection.selector(metric);
-    return switch (of.scope()) {
-      case REQUESTS, ITERATIONS -> _ -> true;
-      case EACH_REQUEST -> name -> !name.isEmpty() && !Inspection.exempted(metric).contains(name);
-      case STEP ->
-          StatsData.nodes(scenario)
-                  .filter(each -> each.name().equals(of.step().orElseThrow()))
-                  .filter(each -> each.kind() != Stats.Kind.SCENARIO)
-                  .flatMap(StatsData::nodes)
-                  .map(Stats::name)
-                  .collect(Collectors.toSet())
-              ::contains;
+  static boolean covers(Threshold threshold, String request, MetricsAggregator counts) {
+    Metric metric = threshold.metric();
+    return switch (Inspection.selector(metric).scope()) {
+      case REQUESTS -> true;
+      case STEP -> metric.subject().orElseThrow().equals(request);
+      case EACH_REQUEST ->
+          !request.isEmpty()
+              && !Inspection.exempted(metric).contains(request)
+              && !(metric instanceof Metric.Latency && counts.isSharedLogin(request));
+      case ITERATIONS -> false;
     };
+  }
+
+  /** Returns the error rate of a scenario's step or, if the name is empty, of all its requests. */
+  static Metric errors(String scenario, String step) {
+    Metric.ErrorRate all = Metric.errorRate().scenario(scenario);
+    return step.isEmpty() ? all : all.step(step);
+  }
+
+  /** Selects the requests of one name. */
+  static Selector request(Optional<String> scenario, String name) {
+    return new Selector(scenario, Selector.Scope.EACH_REQUEST, Optional.of(name));
   }
 
   /** Returns the workloads that have a selected scenario. */
@@ -85,6 +91,12 @@ final class Selection {
   /** Returns the names of a workload's scenarios. */
   static List<String> scenarios(Workload workload) {
     return workload.scenarios().stream().map(WeightedScenario::name).toList();
+  }
+
+  /** Tells whether a second lies between a threshold's {@code from} and {@code until}. */
+  static boolean includes(Threshold threshold, long second) {
+    return second >= threshold.from().toSeconds()
+        && threshold.until().map(until -> second < until.toSeconds()).orElse(true);
   }
 
   /** Tells whether a threshold judges only a part of the run. */

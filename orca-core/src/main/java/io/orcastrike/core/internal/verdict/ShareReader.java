@@ -57,20 +57,51 @@ sealed interface ShareReader extends MetricReader {
    *
    * @param needsSuccess whether the threshold only asks for one success, so that calls that were
    *     cut off or dropped must not keep the share below 100%
+   * @param lifts of a default, whose requests and seconds are left out
    */
-  record Errors(Selector of, boolean needsSuccess) implements ShareReader {
+  record Errors(Selector of, boolean needsSuccess, Coverage lifts) implements ShareReader {
+    Errors(Selector of, boolean needsSuccess) {
+      this(of, needsSuccess, Coverage.NONE);
+    }
+
     @Override
     public Sample sample(RunPlan plan, Second second) {
-      return sample(second.select(of));
+      Sample all = sample(second.select(of));
+      if (lifts.isEmpty()) {
+        return all;
+      }
+      Step step = Step.request(of.scenario().orElseThrow(), of.step().orElse(""));
+      if (lifts.at(second.number()).covers(step, second.whole())) {
+        return new Sample();
+      }
+      if (of.step().isPresent()) {
+        return all;
+      }
+      Sample rest = lifts.rest(second, key -> of.covers(key.scenario()));
+      return of.scope() == Selector.Scope.ITERATIONS
+          ? Sample.of(all.amount, all.total, rest.badCases)
+          : Sample.of(rest.badCases, rest.total, rest.badCases);
     }
 
     private Sample sample(Stats calls) {
       return Sample.of(calls.failed(), calls.count() - (needsSuccess ? calls.interrupted() : 0));
     }
 
+    /**
+     * No more iterations count as failed than requests that are not lifted. And if only failures
+     * between requests are left, those are a share of the iterations.
+     */
     @Override
-    public Optional<Sample> whole(Measurements run) {
-      return Optional.of(sample(run.select(of)));
+    public Optional<Sample> whole(Measurements run, Sample sum) {
+      if (lifts.isEmpty()) {
+        return Optional.of(sample(run.select(of)));
+      }
+      double failed = Math.min(sum.amount, sum.badCases);
+      long iterations =
+          of.scope() == Selector.Scope.REQUESTS && !lifts.hasPeriods()
+              ? run.select(of).iterations().count()
+              : 0;
+      return Optional.of(Sample.of(failed, Math.max(sum.total, (double) iterations), failed));
     }
 
     @Override
@@ -80,7 +111,9 @@ sealed interface ShareReader extends MetricReader {
 
     @Override
     public OptionalDouble observed(double value, Measurements run) {
-      return needsSuccess ? run.select(of).errorRate() : OptionalDouble.of(value);
+      return needsSuccess && lifts.isEmpty()
+          ? run.select(of).errorRate()
+          : OptionalDouble.of(value);
     }
 
     @Override
@@ -96,10 +129,12 @@ sealed interface ShareReader extends MetricReader {
    *
    * @param isDefault whether it leaves out the failures on requests that failed too
    */
-  record Checks(String name, boolean isDefault) implements ShareReader {
+  record Checks(String name, boolean isDefault, Coverage lifts) implements ShareReader {
     @Override
     public Sample sample(RunPlan plan, Second second) {
-      return sample(second.counts().check(name));
+      return lifts.at(second.number()).isEmpty()
+          ? sample(second.counts().check(name))
+          : new Sample();
     }
 
     private Sample sample(CheckResult check) {
@@ -113,8 +148,8 @@ sealed interface ShareReader extends MetricReader {
     }
 
     @Override
-    public Optional<Sample> whole(Measurements run) {
-      return Optional.of(sample(counted(run)));
+    public Optional<Sample> whole(Measurements run, Sample sum) {
+      return Optional.of(sample(counted(run))).filter(_ -> lifts.isEmpty());
     }
 
     @Override
@@ -139,7 +174,7 @@ sealed interface ShareReader extends MetricReader {
     }
 
     @Override
-    public Optional<Sample> whole(Measurements run) {
+    public Optional<Sample> whole(Measurements run, Sample sum) {
       return Optional.of(sample(run.whole()));
     }
 
@@ -150,10 +185,10 @@ sealed interface ShareReader extends MetricReader {
   }
 
   /** The planned iterations that were dropped. Only those at the in-flight limit are bad cases. */
-  record Dropped(Predicate<String> workloads) implements ShareReader {
+  record Dropped(Predicate<String> workloads, Coverage lifts) implements ShareReader {
     @Override
     public Sample sample(RunPlan plan, Second second) {
-      return sample(second.counts(), 0);
+      return lifts.at(second.number()).isEmpty() ? sample(second.counts(), 0) : new Sample();
     }
 
     private Sample sample(MetricsAggregator counts, long minPlanned) {
@@ -166,21 +201,27 @@ sealed interface ShareReader extends MetricReader {
 
     /** Users who stay in one iteration have none due after the warm-up. That is 0%, not no data. */
     @Override
-    public Optional<Sample> whole(Measurements run) {
+    public Optional<Sample> whole(Measurements run, Sample sum) {
       long measured = run.whole().count(key -> !key.warmUp() && workloads.test(key.workload()));
-      return Optional.of(sample(run.whole(), Math.min(1, measured)));
+      return Optional.of(sample(run.whole(), Math.min(1, measured))).filter(_ -> lifts.isEmpty());
     }
   }
 
   /** The time that a workload's users lost to failures. The drones add that up. */
-  record FailedTime(String workload) implements ShareReader {
+  record FailedTime(String workload, Coverage lifts) implements ShareReader {
     @Override
     public Sample sample(RunPlan plan, Second second) {
       Schedule users = plan.schedule(workload);
       // The last report of the warm-up can already hold a few milliseconds of the time after it.
-      return second.end() > LoadPeriods.start(users)
-          ? sample(second.pauses(), users.targetAt(second.number() + 0.5), second.counts())
-          : new Sample();
+      if (second.end() <= LoadPeriods.start(users)) {
+        return new Sample();
+      }
+      Sample all = sample(second.pauses(), users.targetAt(second.number() + 0.5), second.counts());
+      if (lifts.isEmpty()) {
+        return all;
+      }
+      Sample rest = lifts.rest(second, key -> key.workload().equals(workload));
+      return Sample.of(rest.amount, all.total, rest.badCases);
     }
 
     private Sample sample(
@@ -199,12 +240,29 @@ sealed interface ShareReader extends MetricReader {
     }
 
     @Override
-    public Optional<Sample> whole(Measurements run) {
+    public Optional<Sample> whole(Measurements run, Sample sum) {
       Schedule users = run.plan().schedule(workload);
       double elapsed = run.periods().userSeconds(users);
       double skipped = run.uncut().userSeconds(users) - elapsed;
-      return Optional.of(
-          sample(run.pauses(), elapsed, run.whole()).add(Sample.of(skipped, skipped, 0)));
+      Sample all = sample(run.pauses(), elapsed, run.whole()).add(Sample.of(skipped, skipped, 0));
+      return Optional.of(lifts.isEmpty() ? all : notLifted(all, sum, run));
+    }
+
+    /**
+     * The drones report only the sum of the time that users lost outside the failed requests. The
+     * pauses in it are shared among the failures, and a user who left counts as away for the whole
+     * load.
+     */
+    private Sample notLifted(Sample all, Sample rest, Measurements run) {
+      Stats requests = run.measured().workload(workload);
+      double outside = Math.max(0, all.amount - requests.failureTimesMicros().sum() / 1e6);
+      double away =
+          run.usersLeft(run.plan().schedule(workload))
+              .map(it -> Math.min(outside, all.total * it.left() / it.total()))
+              .orElse(0.0);
+      double paused = (outside - away) * rest.badCases / Math.max(1, requests.failed());
+      double seconds = Math.min(all.amount, rest.amount + paused + away);
+      return Sample.of(seconds, all.total, rest.badCases);
     }
 
     /** A user who left is more than one unlucky request, and may have left in the warm-up. */
@@ -227,7 +285,7 @@ sealed interface ShareReader extends MetricReader {
     }
 
     @Override
-    public Optional<Sample> whole(Measurements run) {
+    public Optional<Sample> whole(Measurements run, Sample sum) {
       Sample arrivals = new Sample();
       Sample users = new Sample();
       for (SeriesStats each :

@@ -7,14 +7,15 @@ import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.verdict.StepHistory.Slowdown;
-import io.orcastrike.core.internal.verdict.StepHistory.Step;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Remark;
+import io.orcastrike.result.Stats;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.StatsData;
 import io.orcastrike.result.internal.ThresholdResultData;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,8 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.BiPredicate;
 import java.util.function.DoublePredicate;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -38,7 +39,7 @@ final class Slowdowns {
   private final Map<Step, StepHistory> warmUp = new HashMap<>();
 
   /** The slowdowns that have been worked out since the last call of their step. */
-  private final Map<Step, Optional<Slowdown>> known = new HashMap<>();
+  private final Map<Step, List<Slowdown>> known = new HashMap<>();
 
   void add(GeneratorLag lag) {
     Second second = lag.second();
@@ -48,7 +49,7 @@ final class Slowdowns {
         Selector of = new Selector(Optional.of(key.scenario()), Optional.of(key.step()));
         Distribution times = second.counts().timesOf(key);
         boolean isSlow = series.maxMicros() > TimeCounts.FLOOR_MICROS;
-        Step step = new Step(key.scenario(), key.kind(), key.step());
+        Step step = Step.of(key);
         known.remove(step);
         (key.warmUp() ? warmUp : measured)
             .computeIfAbsent(step, _ -> new StepHistory())
@@ -64,21 +65,19 @@ final class Slowdowns {
     }
   }
 
-  /** Returns the evaluator of a threshold on the slowdown. */
-  ThresholdEvaluator evaluator(Threshold threshold, Origin origin) {
-    return evaluator(threshold, origin, _ -> true);
-  }
-
-  /** Returns an evaluator that looks only at some steps, chosen by the thresholds on their time. */
-  ThresholdEvaluator evaluator(Threshold threshold, Origin origin, Predicate<TimeLimits> steps) {
+  /**
+   * Returns the evaluator of a threshold on the slowdown.
+   *
+   * @param lifts the limits on time that may accept a slowdown
+   */
+  ThresholdEvaluator evaluator(Threshold threshold, Origin origin, Coverage lifts) {
     return (run, _, _) ->
-        all(Inspection.selector(threshold.metric()))
-            .sorted(Map.Entry.comparingByValue(Slowdown.ORDER.reversed()))
-            .filter(
-                each ->
-                    threshold.comparison().passes(each.getValue().factor(), threshold.bound())
-                        || steps.test(new TimeLimits(run, each.getKey(), each.getValue())))
-            .findFirst()
+        all(
+                Inspection.selector(threshold.metric()),
+                (step, it) ->
+                    threshold.comparison().passes(it.factor(), threshold.bound())
+                        || !accept(lifts.at(it.middle()), step, it.after(), run))
+            .max(Map.Entry.comparingByValue(Slowdown.ORDER))
             .map(
                 worst ->
                     judge(
@@ -91,6 +90,24 @@ final class Slowdowns {
                     ThresholdResultData.builder(threshold, origin, State.NO_DATA)
                         .remark(new Remark.NotMeasured())
                         .build());
+  }
+
+  /**
+   * Tells whether some limits on time accept slowed calls, which took some time on average. A group
+   * needs none of its own if most of its time is that of limited requests, unlike a poll.
+   */
+  private static boolean accept(Coverage limits, Step step, Duration mean, Measurements run) {
+    Coverage own = limits.of(step, run.whole());
+    if (!own.isEmpty() || !step.isGroup()) {
+      return !own.where(each -> mean.compareTo(Inspection.limit(each)) <= 0).isEmpty();
+    }
+    Stats group = run.measured().scenario(step.scenario()).step(step.name());
+    double limited =
+        group.requests().stream()
+            .filter(it -> limits.covers(Step.request(step.scenario(), it.name()), run.whole()))
+            .mapToDouble(it -> it.timesMicros().sum())
+            .sum();
+    return !StatsData.outlastsItsSteps(group) && 2 * limited > group.timesMicros().sum();
   }
 
   private static ThresholdResult judge(
@@ -113,14 +130,16 @@ final class Slowdowns {
    * Returns the slowdown of each step of the selected scenarios that has enough calls. Fast steps
    * all have the same factor, so the first stands for the others.
    */
-  private Stream<Map.Entry<Step, Slowdown>> all(Selector of) {
+  private Stream<Map.Entry<Step, Slowdown>> all(Selector of, BiPredicate<Step, Slowdown> counts) {
     List<Map.Entry<Step, Slowdown>> all = new ArrayList<>();
     boolean hasFast = false;
     for (Map.Entry<Step, StepHistory> each : measured.entrySet()) {
       Step step = each.getKey();
       boolean isFast = each.getValue().isFast();
       if (of.covers(step.scenario()) && !(isFast && hasFast)) {
-        Optional<Slowdown> slowdown = known.computeIfAbsent(step, this::slowdown);
+        List<Slowdown> periods = known.computeIfAbsent(step, this::slowdowns);
+        Optional<Slowdown> slowdown =
+            StepHistory.worst(periods.stream().filter(it -> counts.test(step, it)).toList());
         slowdown.ifPresent(found -> all.add(Map.entry(step, found)));
         hasFast |= isFast && slowdown.isPresent();
       }
@@ -128,8 +147,8 @@ final class Slowdowns {
     return all.stream();
   }
 
-  private Optional<Slowdown> slowdown(Step step) {
+  private List<Slowdown> slowdowns(Step step) {
     StepHistory none = new StepHistory();
-    return measured.getOrDefault(step, none).slowdown(warmUp.getOrDefault(step, none));
+    return measured.getOrDefault(step, none).slowdowns(warmUp.getOrDefault(step, none));
   }
 }

@@ -1,14 +1,21 @@
 package io.orcastrike.core.internal.verdict;
 
+import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Users;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.MetricsAggregator;
 import io.orcastrike.core.internal.metrics.Second;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.verdict.HungRequests.LastingFailure;
+import io.orcastrike.result.Distribution;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationOutcome;
+import io.orcastrike.result.Remark;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
+import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.ThresholdResultData;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,6 +36,15 @@ import java.util.stream.Stream;
 final class StallDetector {
   static final int MIN_SECONDS = 5;
 
+  /** Shorter stalls than a warning needs still add up in {@link Metric#stalledTime}. */
+  private static final int MIN_SECONDS_OF_SHARE = 2;
+
+  /** A stall is this many times longer than p5 of its request; otherwise the call is just slow. */
+  private static final int UNUSUAL = 10;
+
+  /** A long poll is quick now and then, so a stall also exceeds the median by this factor. */
+  private static final double LONGER_THAN_MOST = 1.5;
+
   /** One timeout at the end of a run does not show that the service is gone. */
   private static final int MIN_FAILURES_OF_HANG = 2;
 
@@ -40,6 +56,9 @@ final class StallDetector {
   private final Map<String, Integer> lastFinished = new HashMap<>();
   private final Map<String, Outage> outages = new TreeMap<>();
   private final Map<SeriesKey, Stall> longest = new TreeMap<>(BY_NAME);
+
+  /** The measured seconds that each workload has spent in stalls. */
+  private final Map<String, Double> stalledSeconds = new HashMap<>();
 
   /** What has happened to a workload since its last success. */
   private static final class Outage {
@@ -65,7 +84,15 @@ final class StallDetector {
             Comparator.comparingInt(Stall::seconds).thenComparingLong(Stall::length));
 
     boolean isUnusual(MetricsAggregator whole) {
-      return seconds * 1e6 > StalledTime.longestUsualMicros(request, whole);
+      Distribution usual =
+          whole.times(
+              request.step(),
+              key ->
+                  key.outcome() == IterationOutcome.SUCCEEDED
+                      && key.isRequest()
+                      && key.scenario().equals(request.scenario()));
+      return seconds * 1e6 > UNUSUAL * usual.percentile(5).orElse(0)
+          && length * 1e6 > LONGER_THAN_MOST * usual.percentile(50).orElse(0);
     }
 
     Fault.Place place(Measurements run) {
@@ -81,6 +108,7 @@ final class StallDetector {
   /** Adds a second, and returns the requests whose unusual stall ended in it, even if excused. */
   List<SeriesCount> add(LoadPeriods periods, GeneratorLag lag) {
     List<SeriesCount> stalled = new ArrayList<>();
+    Map<String, Double> ended = new HashMap<>();
     Second second = lag.second();
     List<SeriesCount> finished =
         second.counts().counts().stream()
@@ -94,22 +122,29 @@ final class StallDetector {
       int from =
           Math.max(lastFinished.getOrDefault(key.workload(), 0), second.start(series.maxMicros()));
       int until = (int) Math.min(second.number(), Math.rint(periods.end(workload)));
-      if (until - Math.max(from, LoadPeriods.start(workload)) >= MIN_SECONDS
-          && !lag.explainsSilenceSince(from)) {
-        // The request's own time tells the length, unless the end of the load cut the stall short.
-        int most = until - from + (until == second.number() ? 1 : 0);
-        long length = Math.clamp(Math.round(series.maxMicros() / 1e6), until - from, most);
-        Stall stall = new Stall(key, from, until - from, length);
-        double excused = periods.plan().excused().seconds(from, until);
-        if (until - from - excused >= MIN_SECONDS) {
+      if (until <= from || lag.explainsSilenceSince(from)) {
+        continue;
+      }
+      // The request's own time tells the length, unless the end of the load cut the stall short.
+      int most = until - from + (until == second.number() ? 1 : 0);
+      long length = Math.clamp(Math.round(series.maxMicros() / 1e6), until - from, most);
+      Stall stall = new Stall(key, from, until - from, length);
+      boolean isUnusual = length >= MIN_SECONDS_OF_SHARE && stall.isUnusual(second.whole());
+      if (isUnusual) {
+        double measured = periods.seconds(List.of(workload), from, until) / stall.seconds;
+        ended.merge(key.workload(), measured * length, Math::max);
+      }
+      if (until - Math.max(from, LoadPeriods.start(workload)) >= MIN_SECONDS) {
+        if (until - from - periods.plan().excused().seconds(from, until) >= MIN_SECONDS) {
           longest.merge(key, stall, Stall.LONGER);
           outage.longest.merge(key, stall, Stall.LONGER);
         }
-        if (stall.isUnusual(second.whole())) {
+        if (isUnusual) {
           stalled.add(series);
         }
       }
     }
+    ended.forEach((workload, seconds) -> stalledSeconds.merge(workload, seconds, Double::sum));
     for (SeriesCount series : finished) {
       lastFinished.put(series.key().workload(), second.end());
       if (series.key().outcome() == IterationOutcome.SUCCEEDED) {
@@ -121,9 +156,9 @@ final class StallDetector {
 
   /**
    * Returns the workloads whose users stalled and never succeeded again. Their few timeouts can
-   * meet any threshold on errors, and no threshold on time sees them.
+   * meet any threshold on errors.
    */
-  List<Fault.Hang> hangs(Measurements run) {
+  Stream<LastingFailure> hangs(Measurements run) {
     List<Fault.Hang> hangs = new ArrayList<>();
     outages.forEach(
         (name, outage) -> {
@@ -137,7 +172,23 @@ final class StallDetector {
                 .ifPresent(hangs::add);
           }
         });
-    return hangs;
+    return hangs.stream().map(it -> new LastingFailure(it, it.since().toSeconds(), true, false));
+  }
+
+  /** Evaluates a threshold on {@link Metric#stalledTime}. */
+  ThresholdResult result(Threshold threshold, Measurements run) {
+    String workload = threshold.metric().subject().orElseThrow();
+    double load = run.periods().seconds(workload);
+    if (load == 0 || !lastFinished.containsKey(workload)) {
+      return ThresholdResultData.builder(threshold, Origin.PLAN, State.NO_DATA)
+          .remark(new Remark.NotMeasured())
+          .build();
+    }
+    double share = Math.min(1, stalledSeconds.getOrDefault(workload, 0.0) / load);
+    boolean passes = threshold.comparison().passes(share, threshold.bound());
+    return ThresholdResultData.builder(threshold, Origin.PLAN, passes ? State.PASSED : State.FAILED)
+        .observed(share)
+        .build();
   }
 
   boolean hasStalled(Measurements run) {

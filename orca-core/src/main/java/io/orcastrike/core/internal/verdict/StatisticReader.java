@@ -58,11 +58,14 @@ final class StatisticReader implements MetricReader {
 
   @Override
   public Sample sample(RunPlan plan, Second second) {
-    if (threshold.metric() instanceof Metric.Latency latency) {
-      Stats calls = second.select(of);
-      return sample((latency.includesFailures() ? calls.includingFailures() : calls).timesMicros());
-    }
-    return sample(second.counts().distribution(threshold.metric().subject().orElseThrow()));
+    return isTime()
+        ? sample(second.select(of))
+        : sample(second.counts().distribution(threshold.metric().subject().orElseThrow()));
+  }
+
+  Sample sample(Stats calls) {
+    boolean all = threshold.metric() instanceof Metric.Latency it && it.includesFailures();
+    return sample((all ? calls.includingFailures() : calls).timesMicros());
   }
 
   Sample sample(Distribution values) {

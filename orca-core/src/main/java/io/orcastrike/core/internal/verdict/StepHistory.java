@@ -1,7 +1,6 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.core.internal.metrics.Second;
-import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.result.Distribution;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,9 +34,6 @@ final class StepHistory {
   private int secondsPerSlot = 1;
   private long maxMicros;
 
-  /** The requests or the groups of a name; the name is empty for iterations without steps. */
-  record Step(String scenario, SeriesKey.Kind kind, String name) {}
-
   /**
    * How much a step slowed down.
    *
@@ -47,9 +43,16 @@ final class StepHistory {
    * @param before the mean time of the calls that it is compared with
    * @param after the mean time of the slow calls
    * @param from the second in which the slow calls began
+   * @param middle the second in the middle of the period whose calls were compared
    */
   record Slowdown(
-      double factor, double atLeast, double bestCase, Duration before, Duration after, int from) {
+      double factor,
+      double atLeast,
+      double bestCase,
+      Duration before,
+      Duration after,
+      int from,
+      int middle) {
     static final Comparator<Slowdown> ORDER =
         Comparator.comparingDouble(Slowdown::atLeast).thenComparingDouble(Slowdown::factor);
   }
@@ -110,7 +113,7 @@ final class StepHistory {
   }
 
   /**
-   * Returns the step's largest slowdown; empty if it has too few calls.
+   * Returns the slowdown of each period that has an earlier one.
    *
    * <p>The step's calls are split into ten periods. A period's slowdown is its p10 divided by the
    * lowest p90 of any earlier period, so nearly all calls must be slower than nearly all were
@@ -119,7 +122,7 @@ final class StepHistory {
    *
    * @param warmUp its periods count as earlier ones, since a queue may have built up by its end
    */
-  Optional<Slowdown> slowdown(StepHistory warmUp) {
+  List<Slowdown> slowdowns(StepHistory warmUp) {
     Comparator<TimeCounts> bySlowTime = Comparator.comparingLong(times -> times.percentile(90));
     Optional<TimeCounts> normal = warmUp.tenths().stream().map(Calls::times).min(bySlowTime);
     List<Calls> tenths = tenths();
@@ -133,6 +136,7 @@ final class StepHistory {
         long best = Math.min(tenth.bestCase.percentile(10), next.bestCase.percentile(10));
         double before = (double) normal.get().percentile(90);
         double onset = Math.min(ONSET_FACTOR * before, (before + slow) / 2);
+        int until = i + 1 < tenths.size() ? next.from : slots.lastKey();
         int from = firstSlow(tenths.get(Math.max(0, i - 1)).from, onset);
         found.add(
             new Slowdown(
@@ -141,11 +145,17 @@ final class StepHistory {
                 Math.max(1, best / before),
                 normal.get().mean(),
                 tenth.times.mean(),
-                from));
+                from,
+                (tenth.from + until) / 2));
       }
       normal = Stream.concat(normal.stream(), Stream.of(tenth.times)).min(bySlowTime);
     }
-    return found.stream().max(Slowdown.ORDER).map(worst -> datedBack(worst, found));
+    return found;
+  }
+
+  /** Returns the largest of some periods' slowdowns. */
+  static Optional<Slowdown> worst(List<Slowdown> periods) {
+    return periods.stream().max(Slowdown.ORDER).map(worst -> datedBack(worst, periods));
   }
 
   /** Dates the worst period back to the first one in which the slowdown had begun. */
@@ -154,7 +164,13 @@ final class StepHistory {
     Stream<Slowdown> slow = periods.stream().filter(each -> each.factor() >= onset);
     int from = slow.mapToInt(Slowdown::from).min().orElseThrow();
     return new Slowdown(
-        worst.factor(), worst.atLeast(), worst.bestCase(), worst.before(), worst.after(), from);
+        worst.factor(),
+        worst.atLeast(),
+        worst.bestCase(),
+        worst.before(),
+        worst.after(),
+        from,
+        worst.middle());
   }
 
   /**

@@ -113,14 +113,18 @@ record ThresholdFaults(Measurements run) {
 
   /** Returns the step that a fault is about; empty if it is about none. */
   static String stepOf(Fault fault) {
-    return fault instanceof Fault.StepFailed it ? it.place().step() : "";
+    return switch (fault) {
+      case Fault.StepFailed it -> it.place().step();
+      case Fault.Slowdown it -> it.place().step();
+      default -> "";
+    };
   }
 
   static Fault ofCheck(CheckResult check) {
     return new Fault.CheckFailed(check.name(), check.failed(), check.failed() + check.passed());
   }
 
-  private static Fault ofConnections(ConnectionResult connections) {
+  static Fault ofConnections(ConnectionResult connections) {
     Optional<Fault.Cause> cause =
         connections.reasons().stream()
             .filter(each -> each.lost() && !each.text().equals(Stats.OTHER))
@@ -151,7 +155,7 @@ record ThresholdFaults(Measurements run) {
         run.hadWarmUp(name));
   }
 
-  Fault ofInterrupted(Unfinished of) {
+  Fault.IterationsInterrupted ofInterrupted(Unfinished of) {
     long all =
         run.whole()
             .count(
@@ -163,8 +167,20 @@ record ThresholdFaults(Measurements run) {
         of.withAnswers() == 0
             && run.whole().connections().stream()
                 .anyMatch(each -> each.scenario().equals(of.scenario()));
+    long longest = run.whole().longestSuccess((_, name) -> name.equals(of.scenario())).orElse(0);
+    long micros = of.interruptedMicros() / Math.max(1, of.interrupted());
+    boolean areOverdue =
+        longest == 0
+            ? journey(of) == Fault.Journey.ARRIVAL && micros * 1_000 >= Grace.JOURNEY
+            : Grace.isOverdue(micros, longest);
     return new Fault.IterationsInterrupted(
-        of.workload(), of.scenario(), of.interrupted(), all, journey(of), hasConnections);
+        of.workload(),
+        of.scenario(),
+        of.interrupted(),
+        all,
+        journey(of),
+        hasConnections,
+        areOverdue);
   }
 
   private Fault.Journey journey(Unfinished of) {

@@ -69,13 +69,16 @@ public final class ThresholdParts {
   /** Returns the times of each part's requests that ended in a second, in microseconds. */
   public Map<Selector, Distribution> times(Second second) {
     Set<Selector> all = new HashSet<>(parts);
-    second.measured().requests().forEach(each -> all.add(named(Optional.empty(), each.name())));
+    second
+        .measured()
+        .requests()
+        .forEach(each -> all.add(Selection.request(Optional.empty(), each.name())));
     for (String scenario : scenarios) {
       second
           .measured()
           .scenario(scenario)
           .requests()
-          .forEach(each -> all.add(named(Optional.of(scenario), each.name())));
+          .forEach(each -> all.add(Selection.request(Optional.of(scenario), each.name())));
     }
     return all.stream().collect(toMap(part -> part, part -> times(second.counts(), part)));
   }
@@ -84,10 +87,6 @@ public final class ThresholdParts {
     return part.step()
         .map(step -> counts.times(step, series(part)))
         .orElseGet(() -> counts.times(series(part)));
-  }
-
-  private static Selector named(Optional<String> scenario, String request) {
-    return new Selector(scenario, Selector.Scope.EACH_REQUEST, Optional.of(request));
   }
 
   private static Predicate<SeriesKey> series(Selector part) {
@@ -116,7 +115,7 @@ public final class ThresholdParts {
           Selector part =
               ownPart(request)
                   .orElse(
-                      named(
+                      Selection.request(
                           request.scenario().filter(scenarios::contains),
                           request.step().orElseThrow()));
           limits.merge(part, limit(request), Math::min);

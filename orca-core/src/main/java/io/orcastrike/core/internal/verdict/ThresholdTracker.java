@@ -37,16 +37,11 @@ final class ThresholdTracker implements ThresholdEvaluator {
 
   /** Creates a tracker with the usual reader of its threshold's metric. */
   ThresholdTracker(Threshold threshold, Origin origin, Selector of) {
-    this(threshold, origin, of, readerOf(threshold, of));
+    this(new Criterion(threshold, of, readerOf(threshold, of)), origin);
   }
 
-  /**
-   * Creates a tracker.
-   *
-   * @param of the threshold's selector or, for a threshold on each request, one request
-   */
-  ThresholdTracker(Threshold threshold, Origin origin, Selector of, MetricReader reader) {
-    this.criterion = new Criterion(threshold, of, reader);
+  ThresholdTracker(Criterion criterion, Origin origin) {
+    this.criterion = criterion;
     this.origin = origin;
     this.tracks = Tracks.of(criterion, false);
   }
@@ -153,9 +148,12 @@ final class ThresholdTracker implements ThresholdEvaluator {
       case ERROR_RATE -> new ShareReader.Errors(of, false);
       case INTERRUPTED -> new ShareReader.Interrupted(of, _ -> true);
       case LOST_CONNECTIONS -> new ShareReader.LostConnections(of);
-      case CHECK_RATE -> new ShareReader.Checks(metric.subject().orElseThrow(), false);
-      case DROPPED -> new ShareReader.Dropped(name -> metric.subject().orElse(name).equals(name));
-      case FAILED_TIME -> new ShareReader.FailedTime(metric.subject().orElseThrow());
+      case CHECK_RATE ->
+          new ShareReader.Checks(metric.subject().orElseThrow(), false, Coverage.NONE);
+      case DROPPED ->
+          new ShareReader.Dropped(
+              name -> metric.subject().orElse(name).equals(name), Coverage.NONE);
+      case FAILED_TIME -> new ShareReader.FailedTime(metric.subject().orElseThrow(), Coverage.NONE);
       case SLOWDOWN, STALLED_TIME, REDIRECTED, TARGET, COST, LEDGER, RECOVERY, FINAL_CHECK ->
           throw new IllegalArgumentException("not read from samples: " + metric);
     };

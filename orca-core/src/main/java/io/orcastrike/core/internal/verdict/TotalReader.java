@@ -37,7 +37,7 @@ record TotalReader(Threshold threshold, Selector of, Amount amount) implements M
   }
 
   @Override
-  public Optional<Sample> whole(Measurements run) {
+  public Optional<Sample> whole(Measurements run, Sample sum) {
     Sample whole = sample(run.select(of), run.whole(), run.whole());
     whole.amount *=
         divisor(

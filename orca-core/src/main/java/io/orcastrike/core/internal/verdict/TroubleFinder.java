@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -44,7 +43,7 @@ final class TroubleFinder {
    */
   private final List<Threshold> ofPeriods;
 
-  private final Map<List<Object>, TroubleWatch> watches = new HashMap<>();
+  private final Map<Object, TroubleWatch> watches = new HashMap<>();
   private final StallDetector stalls = new StallDetector();
 
   /**
@@ -94,8 +93,7 @@ final class TroubleFinder {
     Second second = lag.second();
     Set<TroubleWatch> all = new LinkedHashSet<>();
     addPlanned(all, limits, second);
-    addDefaultsOnErrors(all, second);
-    addDefaultsOnChecks(all, second);
+    addDefaults(all, second);
     addPlanned(all, ofPeriods, second);
     List<Trouble> found = new ArrayList<>();
     for (TroubleWatch watch : all) {
@@ -147,45 +145,26 @@ final class TroubleFinder {
         second.select(new Selector(of.scenario(), Optional.empty())).requests().stream()
             .map(Stats::name)
             .filter(name -> !Inspection.exempted(limit.metric()).contains(name))
-            .forEach(name -> all.add(watch(limit, request(of.scenario(), name))));
+            .forEach(name -> all.add(watch(limit, Selection.request(of.scenario(), name))));
       } else if (!mayIncludePauses(of, second)) {
         all.add(watch(limit, of));
       }
     }
   }
 
-  /** Adds those that the plan does not loosen. */
-  private void addDefaultsOnErrors(Set<TroubleWatch> all, Second second) {
+  /** Adds those on errors and checks. A leak is never excused, so it is no trouble. */
+  private void addDefaults(Set<TroubleWatch> all, Second second) {
     for (Stats scenario : second.measured().children()) {
-      List<Predicate<String>> allowed =
-          limits.stream()
-              .filter(it -> it.metric().kind() == Kind.ERROR_RATE && ErrorLimits.isTolerant(it))
-              .map(Threshold::metric)
-              .filter(metric -> Inspection.selector(metric).covers(scenario.name()))
-              .map(metric -> Selection.names(metric, scenario))
-              .toList();
-      Optional<String> name = Optional.of(scenario.name());
-      if (allowed.isEmpty()) {
-        Threshold limit = Metric.errorRate().atMost(ErrorLimits.MAX_ERRORS);
-        all.add(watch(limit, new Selector(name, Optional.empty())));
-      }
+      Metric errors = Metric.errorRate().scenario(scenario.name());
+      all.add(watch(errors, () -> Default.FAILURES.onScenario(plan, errors)));
       for (Stats each : scenario.requests()) {
-        if (allowed.stream().noneMatch(names -> names.test(each.name()))) {
-          Threshold limit = Metric.errorRate().atMost(DefaultThresholds.MAX_ERRORS_OF_NAME);
-          all.add(watch(limit, request(name, each.name())));
-        }
+        Step step = Step.request(scenario.name(), each.name());
+        all.add(watch(step, () -> Default.FAILURES_OF_NAME.onRequest(plan, step, second.whole())));
       }
     }
-  }
-
-  /** Adds those that the plan does not replace. A leak is never excused, so it is no trouble. */
-  private void addDefaultsOnChecks(Set<TroubleWatch> all, Second second) {
     for (CheckResult check : second.counts().checks()) {
-      Metric.WithMinimum rate = Metric.checkRate(check.name());
-      if (limits.stream().map(Threshold::metric).noneMatch(rate::equals)
-          && !check.name().equals(LeakNames.CHECK)) {
-        MetricReader reader = new ShareReader.Checks(check.name(), true);
-        all.add(watch(rate.atLeast(1 - ErrorLimits.MAX_ERRORS), Selector.ALL, () -> reader));
+      if (!check.name().equals(LeakNames.CHECK)) {
+        all.add(watch(check.name(), () -> Default.onCheck(plan, check.name())));
       }
     }
   }
@@ -198,12 +177,12 @@ final class TroubleFinder {
   }
 
   private TroubleWatch watch(Threshold limit, Selector of) {
-    return watch(limit, of, () -> ThresholdTracker.readerOf(limit, of));
+    return watch(
+        List.of(limit, of), () -> new Criterion(limit, of, ThresholdTracker.readerOf(limit, of)));
   }
 
-  private TroubleWatch watch(Threshold limit, Selector of, Supplier<MetricReader> reader) {
-    return watches.computeIfAbsent(
-        List.of(limit, of), _ -> newWatch(new Criterion(limit, of, reader.get())));
+  private TroubleWatch watch(Object key, Supplier<Criterion> criterion) {
+    return watches.computeIfAbsent(key, _ -> newWatch(criterion.get()));
   }
 
   /** A limit on an excused period is one on that much time, whatever was usual before it. */
@@ -215,10 +194,6 @@ final class TroubleFinder {
         .map(each -> Math.toIntExact(Inspection.limit(each).toSeconds()))
         .map(period -> new TroubleWatch(criterion, criterion.windowSeconds().orElse(period), 0))
         .orElseGet(() -> new TroubleWatch(criterion, TroubleWatch.WINDOW, firstStart));
-  }
-
-  private static Selector request(Optional<String> scenario, String name) {
-    return new Selector(scenario, Selector.Scope.EACH_REQUEST, Optional.of(name));
   }
 
   private static Criterion successOf(Selector calls) {
@@ -252,8 +227,8 @@ final class TroubleFinder {
     for (Stats scenario : second.measured().children()) {
       scenario.requests().stream()
           .filter(each -> each.failed() > 0 && of.covers(scenario.name()))
-          .filter(each -> !ErrorLimits.mayAlwaysFail(plan, scenario.name(), each.name()))
-          .map(each -> successOf(request(Optional.of(scenario.name()), each.name())))
+          .filter(each -> !Default.mayAlwaysFail(plan, scenario.name(), each.name()))
+          .map(each -> successOf(Selection.request(Optional.of(scenario.name()), each.name())))
           .forEach(affected::add);
     }
   }

@@ -2,20 +2,15 @@ package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Metric;
-import io.orcastrike.api.Threshold;
 import io.orcastrike.api.Users;
 import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
 import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.BuiltInCounters;
-import io.orcastrike.core.internal.load.Grace;
 import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.core.internal.metrics.SeriesKey;
-import io.orcastrike.core.internal.metrics.SeriesStats;
-import io.orcastrike.core.internal.metrics.Unfinished;
-import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RedirectResult;
@@ -133,7 +128,7 @@ record Warnings(Measurements run) {
     Map<String, Long> counters = run.whole().counters();
     long requests = counters.getOrDefault(Traffic.REQUESTS.counter(), 0L);
     long unanswered = counters.getOrDefault(Traffic.UNANSWERED.counter(), 0L);
-    if (unanswered < Math.max(MIN_UNANSWERED, ErrorLimits.MAX_ERRORS * requests)) {
+    if (unanswered < Math.max(MIN_UNANSWERED, Default.FAILURES.limit * requests)) {
       return Optional.empty();
     }
     return Optional.of(new Fault.RequestsRetried(unanswered, requests));
@@ -158,7 +153,8 @@ record Warnings(Measurements run) {
                   run.whole()
                       .counters()
                       .getOrDefault(BuiltInCounters.holdsEndedEarly(protocol), 0L));
-          if (early >= Measurements.MIN_CASES && (double) early / all >= ErrorLimits.MAX_ERRORS) {
+          if (early >= Measurements.MIN_CASES
+              && (double) early / all >= Default.LOST_CONNECTIONS.limit) {
             warnings.add(new Fault.ConnectionsEnded(protocol, early, all));
           }
         });
@@ -185,66 +181,20 @@ record Warnings(Measurements run) {
                 each ->
                     run.plan().schedule(each.workload()).hasArrivals()
                         || run.measured().scenario(each.scenario()).iterations().succeeded() == 0)
-            .filter(each -> !isLimited(each) && !isDueToZeroGrace(each))
-            .map(new ThresholdFaults(run)::ofInterrupted));
-  }
-
-  private boolean isLimited(Unfinished cutOff) {
-    return run.plan().plan().thresholds().stream()
-        .map(Threshold::metric)
-        .filter(metric -> metric.kind() == Threshold.Kind.INTERRUPTED)
-        .anyMatch(metric -> Inspection.selector(metric).covers(cutOff.scenario()));
+            .map(new ThresholdFaults(run)::ofInterrupted)
+            .filter(each -> !isPlanned(each))
+            .map(Fault.class::cast));
   }
 
   /**
-   * A grace period of zero cuts off whatever is running. It does not explain iterations that had
-   * run far longer than those that succeeded, such as those that poll for a lost job.
+   * A grace period of zero cuts off whatever is running. It does not explain iterations that are
+   * overdue, such as those that poll for a lost job.
    */
-  private boolean isDueToZeroGrace(Unfinished cutOff) {
+  private boolean isPlanned(Fault.IterationsInterrupted cutOff) {
     Optional<Duration> grace = run.plan().schedule(cutOff.workload()).profile().bounds().grace();
-    if (cutOff.interrupted() == 0 || grace.filter(Duration::isZero).isEmpty()) {
-      return false;
-    }
-    Predicate<SeriesKey> succeeded =
-        key ->
-            key.isIteration()
-                && key.scenario().equals(cutOff.scenario())
-                && key.outcome() == IterationOutcome.SUCCEEDED;
-    long longest = 0;
-    for (SeriesStats each : run.whole().series(succeeded)) {
-      // Of the pauses, only the sum is known.
-      long paused = each.pausedMicros() / Math.max(1, each.count());
-      longest = Math.max(longest, each.times().max().orElse(0) + paused);
-    }
-    return !Grace.isOverdue(cutOff.interruptedMicros() / cutOff.interrupted(), longest);
-  }
-
-  /** Returns the failed requests and checks that no threshold of the plan covers. */
-  List<Fault> unjudgedFailures() {
-    List<Metric> limited = run.plan().plan().thresholds().stream().map(Threshold::metric).toList();
-    Stream<Fault> checks =
-        run.whole().checks().stream()
-            .filter(check -> check.failed() > 0 && !mayHaveOutage(check.scenario()))
-            .map(CheckResult::name)
-            .distinct()
-            .filter(name -> !limited.contains(Metric.checkRate(name)))
-            .map(name -> ThresholdFaults.ofCheck(run.withoutFailedRequests(name)));
-    return ThresholdFaults.sorted(
-        Stream.concat(run.measured().children().stream().flatMap(this::unjudgedErrors), checks));
-  }
-
-  private Stream<Fault> unjudgedErrors(Stats scenario) {
-    ErrorLimits limits = new ErrorLimits(run, scenario);
-    return new ThresholdFaults(run)
-        .ofScenario(scenario.name())
-        .filter(fault -> !limits.cover(ThresholdFaults.stepOf(fault)));
-  }
-
-  /** A plan that judges errors only for a time allows an outage, in which checks fail too. */
-  private boolean mayHaveOutage(String scenario) {
-    return !new ErrorLimits(run, run.measured().scenario(scenario))
-        .times()
-        .contains(JudgedTime.WHOLE_RUN);
+    Metric metric = Metric.interrupted().scenario(cutOff.scenario());
+    return !Default.ARRIVALS_CUT_OFF.lifts(run.plan().plan(), metric).isEmpty()
+        || (grace.filter(Duration::isZero).isPresent() && !cutOff.areOverdue());
   }
 
   /**

@@ -108,10 +108,7 @@ public final class AnswerWording {
     String partial = "partial result for " + plan;
     return switch (report.verdict()) {
       case PASSED -> passed();
-      case FAILED ->
-          breaches.all().isEmpty() || symptoms.wasOnlyAbandoned()
-              ? because(none, withoutBreach())
-              : new Headline(new FailureHeadline(report, breaches, symptoms.failures()).text());
+      case FAILED -> failed(none);
       case SMOKE_OK -> worked();
       case SMOKE_BROKEN ->
           because(
@@ -119,14 +116,16 @@ public final class AnswerWording {
               breaches.worst().map(Breach::clause).orElseGet(this::whyBroken));
       case INVALID -> new Headline(none + ": " + trust.shortfall());
       case INCONCLUSIVE ->
-          new Headline(
-              "%s: %s"
-                  .formatted(
-                      none,
-                      new DisruptionWording(report)
-                          .doubt()
-                          .map(DisruptionWording.Doubt::reason)
-                          .orElse("data is missing that could change the verdict")));
+          symptoms.blamesTest()
+              ? failed(none)
+              : new Headline(
+                  "%s: %s"
+                      .formatted(
+                          none,
+                          new DisruptionWording(report)
+                              .doubt()
+                              .map(DisruptionWording.Doubt::reason)
+                              .orElse("data is missing that could change the verdict")));
       case NO_QUORUM -> because(none, "too few drones joined");
       case NOT_PREPARED -> because(none, "the test could not be prepared");
       case USAGE -> because(none, "the test, or the way it was started, has a mistake");
@@ -134,6 +133,12 @@ public final class AnswerWording {
       case NOT_COMPLETED, INTERRUPTED, TERMINATED ->
           because(report.measured().count() > 0 ? partial : none, "the run ended early");
     };
+  }
+
+  private Headline failed(String none) {
+    return breaches.all().isEmpty() || symptoms.wasOnlyAbandoned()
+        ? because(none, withoutBreach())
+        : new Headline(new FailureHeadline(report, breaches, symptoms.failures()).text());
   }
 
   /** Says how a run failed without breaking a threshold. */
@@ -195,7 +200,7 @@ public final class AnswerWording {
     boolean bearsOnVerdict =
         switch (warning.part()) {
           case WARNING -> true;
-          case DEFAULT_WARNING, SERVICE_WARNING -> trust.isUsable();
+          case SERVICE_WARNING -> trust.isUsable();
           case LIMIT, TESTED, WHY, CAUSE, TRUST, UNJUDGED -> false;
         };
     return bearsOnVerdict

@@ -80,6 +80,9 @@ public record Breach(RunReport report, ThresholdResult result) {
     if (fault == null || (worst.ofIterations() && fault instanceof Fault.StepFailed)) {
       return new ThresholdLabels(worst).breach();
     }
+    if (fault instanceof Fault.UsersWaited it && report.workloads().size() > 1) {
+      return FaultWording.waited(it, "most users of " + FaultWording.quote(it.workload())).brief();
+    }
     return fault instanceof Fault.StepFailed step
         ? failedRequests(step)
         : FaultWording.ALONE.sentence(fault).brief();
@@ -92,6 +95,11 @@ public record Breach(RunReport report, ThresholdResult result) {
       boolean needsScenario = !place.scenario().isEmpty() && !place.isStepShared();
       return FaultWording.ALONE.sentence(first).brief()
           + (needsScenario ? " in scenario " + FaultWording.quote(place.scenario()) : "");
+    }
+    if (new DisruptionWording(report)
+        .overrunning()
+        .anyMatch(it -> result.during().equals(Optional.of(it.name())))) {
+      return FaultWording.ALONE.sentence(first).text(); // the report has no sums of that period
     }
     Stats all = ThresholdResults.requests(worst(), judged());
     boolean isOne = worst().faults().size() == 1;
@@ -128,6 +136,9 @@ public record Breach(RunReport report, ThresholdResult result) {
 
   String inFull(String explanation) {
     ThresholdLabels labels = new ThresholdLabels(worst());
+    if (waited().isPresent()) {
+      return doubt() + labels.breach();
+    }
     boolean isAtBound =
         worst().observed().equals(OptionalDouble.of(result.bound())) && !labels.mustSucceedOnce();
     return (worst().observed().isPresent() ? doubt() + labels.breach() : clause())
@@ -150,10 +161,12 @@ public record Breach(RunReport report, ThresholdResult result) {
     };
   }
 
-  /**
-   * Explains its figure if its {@link #clause()} counts iterations or groups instead; may be empty.
-   */
+  /** Explains its figure if its {@link #clause()} gives another; may be empty. */
   public String note() {
+    if (waited().isPresent() && !ThresholdResults.isBeyondBound(result)) {
+      return "%s is only %s because users send no requests while they wait"
+          .formatted(worst().description(), worst().observedText());
+    }
     Stats all = ThresholdResults.requests(result, judged());
     boolean countsRequests =
         result.kind() == Threshold.Kind.ERROR_RATE
@@ -221,8 +234,7 @@ public record Breach(RunReport report, ThresholdResult result) {
     return switch (warning) {
       case Fault.Stall it ->
           period().flatMap(Period::stall).equals(Optional.of(it))
-              || (result.kind() == Threshold.Kind.STALLED_TIME
-                  && result.subject().equals(Optional.of(it.workload())));
+              || waited().filter(own -> own.workload().equals(it.workload())).isPresent();
       case Fault.RequestsRedirected it ->
           fault().orElse(null) instanceof Fault.RequestsRedirected own
               && own.path().equals(it.path());
@@ -242,7 +254,11 @@ public record Breach(RunReport report, ThresholdResult result) {
         ThresholdResults.byRequest(result)
             .filter(each -> each.state() == State.FAILED)
             .flatMap(each -> each.step().stream());
-    return Stream.concat(judged, failedSteps(result).map(each -> each.place().step()));
+    return Stream.of(
+            judged,
+            waited().stream().flatMap(it -> it.steps().stream()),
+            failedSteps(result).map(each -> each.place().step()))
+        .flatMap(names -> names);
   }
 
   /** Returns the failures of steps that are behind a threshold. */
@@ -285,6 +301,11 @@ public record Breach(RunReport report, ThresholdResult result) {
 
   Optional<Fault> fault() {
     return worst().faults().stream().findFirst();
+  }
+
+  /** Returns the wait of the users, if that broke it rather than its figure. */
+  Optional<Fault.UsersWaited> waited() {
+    return fault().filter(Fault.UsersWaited.class::isInstance).map(Fault.UsersWaited.class::cast);
   }
 
   boolean isOfRefusedLogin() {

@@ -24,7 +24,10 @@ public final class Breaches {
             .toList();
   }
 
-  /** A failure that ended must not hide one that went on, but nothing may hide a leak. */
+  /**
+   * A failure that ended must not hide one that went on, nor the test's fault that of the service.
+   * Nothing may hide a leak.
+   */
   private static int rank(Breach breach) {
     if (Breach.isLeak(breach.result())) {
       return -2;
@@ -32,7 +35,10 @@ public final class Breaches {
     if (Breach.isRecovery(breach.result())) { // it explains the errors after the excused period
       return -1;
     }
-    if (!breach.hasFailed() || breach.topic() == Breach.Topic.OTHER) {
+    if (!breach.hasFailed() || TestFault.of(breach).isPresent()) {
+      return breach.hasFailed() ? 3 : 4;
+    }
+    if (breach.topic() == Breach.Topic.OTHER) {
       return 2;
     }
     return breach.hasEnded() ? 1 : 0;
@@ -74,17 +80,12 @@ public final class Breaches {
     return all.stream().map(Breach::explanation).filter(text -> !text.isEmpty()).toList();
   }
 
-  /**
-   * Returns the code of the thresholds that replace the defaults that failed. There are none if
-   * another breach would remain, since they would then not change the verdict.
-   */
+  /** Returns the code of the thresholds that would lift the defaults that failed. */
   List<String> replacements() {
-    List<String> code =
-        failed().stream()
-            .map(Breach::result)
-            .filter(each -> each.origin() == Origin.DEFAULT)
-            .flatMap(each -> ThresholdWording.replacement(each).stream())
-            .toList();
-    return code.size() == all.size() ? code.stream().distinct().toList() : List.of();
+    return failed().stream()
+        .filter(each -> each.result().origin() == Origin.DEFAULT)
+        .flatMap(each -> ThresholdWording.replacement(each.result()).stream())
+        .distinct()
+        .toList();
   }
 }

@@ -67,7 +67,9 @@ public final class CauseWording {
     }
     if (ofErrors().isEmpty() && (!symptoms.isSlow() || knownSlowness().isEmpty())) {
       String reason = symptoms.isSlow() ? ": " + whyUnknown() : "";
-      return List.of(Line.sentence("why %s failed is not known%s".formatted(load, reason)));
+      return symptoms.blamesTest()
+          ? List.of()
+          : List.of(Line.sentence("why %s failed is not known%s".formatted(load, reason)));
     }
     Line title = Line.text("Why %s failed:".formatted(load));
     return Stream.concat(Stream.of(title), lines().stream()).toList();

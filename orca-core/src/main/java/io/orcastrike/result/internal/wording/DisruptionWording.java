@@ -5,6 +5,7 @@ import static io.orcastrike.result.internal.wording.FaultWording.quote;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.DisruptionResult;
+import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.LedgerResult;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
@@ -184,7 +185,7 @@ public record DisruptionWording(RunReport report) {
         .findFirst();
   }
 
-  private static Optional<Doubt> doubt(DisruptionResult disruption, Remark remark) {
+  private Optional<Doubt> doubt(DisruptionResult disruption, Remark remark) {
     String name = quote(disruption.name());
     return Optional.ofNullable(
         switch (remark) {
@@ -199,25 +200,52 @@ public record DisruptionWording(RunReport report) {
                   "use more users, or let the load run until each request that failed has been"
                       + " made again");
           case Remark.NotBegun _ ->
-              new Doubt("the load ended before " + name, "let the load run longer");
+              overrunning()
+                  .filter(it -> it.endedAt().orElseThrow().compareTo(disruption.start()) > 0)
+                  .findFirst()
+                  .map(
+                      it ->
+                          new Doubt(
+                              "the code of %s still ran when %s was due"
+                                  .formatted(quote(it.name()), name),
+                              "start %s later".formatted(name)))
+                  .orElse(new Doubt("the load ended before " + name, "let the load run longer"));
           default -> null;
         });
   }
 
   private static Doubt overrun(DisruptionResult disruption) {
-    Duration ended = disruption.endedAt().orElseThrow();
-    Duration late = lateness(disruption);
-    String overran =
-        "the code of %s still ran at its limit of %s"
-            .formatted(quote(disruption.name()), Formats.duration(disruption.limit()));
-    return ended.minus(late).compareTo(disruption.excusedUntil()) <= 0
-        ? new Doubt(
-            "%s, because Orca began it %s late".formatted(overran, Formats.time(late)),
-            "keep the leader's machine awake and idle, and run the test again")
-        : new Doubt(
-            overran,
-            "raise the limit above the %s that the code took, or let the code return sooner"
-                .formatted(Formats.time(ended.minus(disruption.start()))));
+    return new Doubt(
+        "the code of %s ran until %s, too long to prove the recovery"
+            .formatted(quote(disruption.name()), Period.clock(disruption.endedAt().orElseThrow())),
+        "let the load run longer than the code, or let the code return sooner");
+  }
+
+  /** Returns the disruptions whose code returned only after their excused period. */
+  Stream<DisruptionResult> overrunning() {
+    return report.disruptions().stream()
+        .filter(
+            each -> each.endedAt().filter(it -> it.compareTo(each.excusedUntil()) > 0).isPresent());
+  }
+
+  /**
+   * Returns the end of a first line, if a threshold failed while code outlasted its excused period.
+   */
+  String whileRunning(Breach breach) {
+    Optional<FailurePeriod> period = breach.result().period();
+    return overrunning()
+        .filter(each -> period.stream().allMatch(it -> overlaps(it, each)))
+        .findFirst()
+        .map(
+            it ->
+                "; the code of %s was still running until %s"
+                    .formatted(quote(it.name()), Period.clock(it.endedAt().orElseThrow())))
+        .orElse("");
+  }
+
+  private static boolean overlaps(FailurePeriod failure, DisruptionResult overrun) {
+    return failure.from().compareTo(overrun.endedAt().orElseThrow()) <= 0
+        && failure.until().stream().allMatch(it -> it.compareTo(overrun.excusedUntil()) > 0);
   }
 
   private static Duration lateness(DisruptionResult disruption) {

@@ -1,11 +1,9 @@
 package io.orcastrike.result.internal.wording;
 
-import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Interval;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.period.ExcusedPeriods;
 import java.time.Duration;
@@ -58,38 +56,22 @@ public record FailedRequests(long count, Duration from, Duration until) {
             others > 0 ? " (and %s at other times)".formatted(Formats.count(others)) : "");
   }
 
-  /**
-   * Returns the clause for a pass whose thresholds left failures out with {@code from} or {@code
-   * until}, or tolerated a burst of them.
-   */
+  /** Returns the clause for a pass whose thresholds tolerated a burst of failures. */
   public static Optional<String> ofPass(RunReport report) {
     long failed = report.measured().failed();
-    if (report.verdict() != Verdict.PASSED || failed == 0) {
+    if (report.verdict() != Verdict.PASSED
+        || failed == 0
+        || AnswerWording.unjudgedFailures(report)
+            .isPresent()) { // the first line already names them
       return Optional.empty();
     }
-    List<Interval> load = since(Period.loadStart(report), report);
-    boolean areLeftOut =
-        report.thresholds().stream()
-            .flatMap(ThresholdResults::byRequest)
-            .anyMatch(each -> leavesOutFailures(each, report));
-    if (!areLeftOut && AnswerWording.unjudgedFailures(report).isPresent()) {
-      return Optional.empty(); // the first line already names them
-    }
-    Optional<FailedRequests> burst = in(worstBurst(load));
+    Optional<FailedRequests> burst = in(worstBurst(since(Period.loadStart(report), report)));
     boolean recovered = burst.filter(it -> it.areOver(report)).isPresent();
     return burst
-        .or(() -> in(load).filter(_ -> areLeftOut))
+
         // The timeline also has the requests of the warm-up that ended after it.
         .map(it -> new FailedRequests(Math.min(it.count, failed), it.from, it.until))
         .map(it -> it.text(failed - it.count) + (recovered ? ", and then it recovered" : ""));
-  }
-
-  /** Only a threshold that judges a part of the run can show fewer errors than the run had. */
-  private static boolean leavesOutFailures(ThresholdResult result, RunReport report) {
-    return result.kind() == Threshold.Kind.ERROR_RATE
-        && result.during().isEmpty()
-        && result.observed().orElse(1)
-            < ThresholdResults.select(result, report.measured()).errorRate().orElse(0);
   }
 
   /** Leaves out the excused periods, which are named with their disruptions. */

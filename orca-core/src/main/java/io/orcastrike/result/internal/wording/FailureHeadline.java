@@ -8,7 +8,6 @@ import io.orcastrike.result.Fault;
 import io.orcastrike.result.Load;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.wording.Breach.Topic;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,7 +19,7 @@ import java.util.Optional;
 record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
   private sealed interface Situation {}
 
-  private record NotJudged() implements Situation {}
+  private record DueToTest(TestFault fault) implements Situation {}
 
   private record Unreachable() implements Situation {}
 
@@ -29,11 +28,6 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
   private record LockedOut() implements Situation {}
 
   private record Abandoned(Fault.UsersLeft users) implements Situation {}
-
-  /** The requests were slow because they waited for the test's own connections. */
-  private record TooFewConnections() implements Situation {}
-
-  private record WaitedForLookup() implements Situation {}
 
   private record Stalled(Fault.Stall stall, boolean recovered) implements Situation {}
 
@@ -63,7 +57,11 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
                 situation instanceof BlameUnclear && failures.wereBetweenRequests()
                     ? ", but no request failed"
                     : "");
-    return lead(situation, when(first)) + ": " + first.clause() + rest;
+    return lead(situation, when(first))
+        + ": "
+        + first.clause()
+        + rest
+        + new DisruptionWording(report).whileRunning(first);
   }
 
   private static boolean isOfSameTrouble(Breach other, Breach recovery) {
@@ -76,7 +74,7 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
 
   private Situation situation(Breach first) {
     if (!first.hasFailed()) {
-      return new NotJudged();
+      return new DueToTest(TestFault.NOT_JUDGED);
     }
     if (failures.wasUnreachable()) {
       return new Unreachable();
@@ -91,14 +89,12 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
     if (users.isPresent()) {
       return new Abandoned(users.get());
     }
-    if (waitedForPool(first)) {
-      return new TooFewConnections();
-    }
-    if (SlowLookup.behind(first).isPresent()) {
-      return new WaitedForLookup();
+    Optional<TestFault> ofTest = TestFault.of(first);
+    if (ofTest.isPresent()) {
+      return new DueToTest(ofTest.get());
     }
     Optional<Fault.Stall> stall = first.period().flatMap(Period::stall);
-    if (stall.isPresent() && first.failedInPart()) {
+    if (stall.isPresent() && first.failedInPart() && first.waited().isEmpty()) {
       return new Stalled(stall.get(), first.period().orElseThrow().recovered());
     }
     if (failures.blameNeither(first)) {
@@ -115,7 +111,7 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
   private String lead(Situation situation, String when) {
     String plan = report.info().plan();
     return switch (situation) {
-      case NotJudged() -> plan + " could not be judged";
+      case DueToTest(TestFault fault) -> fault.lead(plan, when);
       case Unreachable() ->
           "%s%s could not be reached"
               .formatted(report.info().targets().size() > 1 ? "a server of " : "", plan);
@@ -125,8 +121,6 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
           "%s users of %s left %s"
               .formatted(
                   FaultWording.of(users.left(), users.total()), quote(users.workload()), plan);
-      case TooFewConnections() -> "the test of %s had too few connections %s".formatted(plan, when);
-      case WaitedForLookup() -> "the test of %s waited for the name server".formatted(plan);
       case Stalled(Fault.Stall stall, boolean recovered) ->
           "%s answered %s for %s, from %s%s"
               .formatted(
@@ -173,8 +167,8 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
   }
 
   /**
-   * Returns the load, and the period unless that was the whole run. The clause of a fault does not
-   * name its threshold's disruption, so this does.
+   * Returns the load, and the period unless that was the whole run or is in the clause. The clause
+   * of a fault does not name its threshold's disruption, so this does.
    */
   private String when(Breach first) {
     Optional<String> during = first.result().during().filter(_ -> first.fault().isPresent());
@@ -183,7 +177,7 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
     }
     return first
         .period()
-        .filter(it -> !it.isWholeRun())
+        .filter(it -> !it.isWholeRun() && (first.waited().isEmpty() || !it.bursts().isEmpty()))
         .map(it -> it.textWithLoad(report.info().peak()))
         .orElse("at " + report.info().peak());
   }
@@ -192,15 +186,5 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
     return breaches.failed().stream()
         .filter(each -> each.topic() != first.topic() && each.topic() != Topic.OTHER)
         .findFirst();
-  }
-
-  /** Only the time of requests is examined for a wait for the test's own connections. */
-  private boolean waitedForPool(Breach breach) {
-    Threshold.Kind kind = breach.result().kind();
-    Stats.Kind judged = ThresholdResults.select(breach.worst(), report.measured()).kind();
-    return (kind == Threshold.Kind.LATENCY || kind == Threshold.Kind.SLOWDOWN)
-        && judged != Stats.Kind.GROUP
-        && judged != Stats.Kind.ITERATIONS
-        && !report.faults(Fault.PoolWait.class).isEmpty();
   }
 }

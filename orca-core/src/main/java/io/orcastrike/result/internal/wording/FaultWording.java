@@ -10,6 +10,7 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Fault.Journey;
 import io.orcastrike.result.Fault.Place;
+import io.orcastrike.result.ThresholdResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -122,8 +123,11 @@ public record FaultWording(int drones) {
       case Fault.DronesLost it -> lostDrones(it);
       case Fault.ThresholdNotPassed it ->
           say("threshold %s did not pass", it.threshold().expression());
-      case Fault.DefaultExceeded it ->
-          say("threshold %s did not pass", it.threshold().expression());
+      case Fault.DefaultExceeded(ThresholdResult it) ->
+          say(
+              "%s%s",
+              it.faults().isEmpty() ? "" : text(ThresholdWording.leading(it.faults())) + "; ",
+              new ThresholdLabels(it).breach());
       case Fault.ThresholdsOmitted it ->
           say(
               "without %s for the rest of the plan: %s",
@@ -157,6 +161,13 @@ public record FaultWording(int drones) {
           say(
               "%s stalled for %s from %s, while %s waited for a response",
               workload(it.workload()), time(it.length()), clock(it.since()), place(it.place()));
+      case Fault.UsersWaited it -> waited(it, "most users");
+      case Fault.SlowInWarmUp it ->
+          say(
+                  "%s ran only in the warm-up, where it took up to %s (limit %s)",
+                  quote(it.step()), time(it.longest()), time(it.limit()))
+              .advising(
+                  "to judge %s, let it run after the warm-up too".formatted(quote(it.step())));
       case Fault.Hang it when !it.isOfWorkload() ->
           say("every call of %s timed out after %s", place(it.place()), clock(it.since()));
       case Fault.Hang it ->
@@ -322,7 +333,9 @@ public record FaultWording(int drones) {
     String advice =
         (journey == Journey.ARRIVAL_SHORT_OF_TIME ? "raise the maximum duration, or set" : "raise")
             + " grace(...) to let the iterations finish";
-    if (fault.hasConnections()) {
+    if (fault.areOverdue()) {
+      advice = "find out why they took so long, or " + advice;
+    } else if (fault.hasConnections()) {
       advice =
           "call hold() on a socket or stream to stay connected until the load ends, or " + advice;
     } else if (journey == Journey.USER) {
@@ -335,6 +348,17 @@ public record FaultWording(int drones) {
             scenario(fault.scenario()),
             journey == Journey.LOOP ? " in the middle of a lap" : " before they finished")
         .advising(advice);
+  }
+
+  static Words waited(Fault.UsersWaited fault, String users) {
+    List<String> steps = fault.steps().stream().map(FaultWording::quote).toList();
+    return say(
+        "%s waited over %s%s from %s to %s",
+        users,
+        time(fault.limit()),
+        steps.isEmpty() ? "" : " for " + Formats.list(steps, ", ", MAX_IN_FIRST_LINE),
+        clock(fault.since()),
+        clock(fault.until()));
   }
 
   private static Words usersLeft(Fault.UsersLeft fault, long remaining) {

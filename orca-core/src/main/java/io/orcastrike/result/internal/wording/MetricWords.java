@@ -39,8 +39,14 @@ public final class MetricWords {
         + threshold.during().map(name -> " during " + quote(name)).orElse("");
   }
 
+  /** Returns the words that follow a default's, if the plan lifts it for some steps or a time. */
+  public static String withoutLifted(List<String> steps, boolean forATime) {
+    return (steps.isEmpty() ? "" : except(steps))
+        + (forATime ? " outside your limit's period" : "");
+  }
+
   /** Returns the words that leave some steps out of a metric, with a space before them. */
-  public static String except(List<String> steps) {
+  private static String except(List<String> steps) {
     return " except "
         + Formats.list(steps.stream().map(FaultWording::quote).toList(), ", ", MAX_EXEMPTED);
   }

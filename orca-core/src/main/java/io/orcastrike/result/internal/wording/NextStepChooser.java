@@ -3,6 +3,7 @@ package io.orcastrike.result.internal.wording;
 import static io.orcastrike.result.internal.wording.NextSteps.say;
 
 import io.orcastrike.api.Threshold.Kind;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.FailurePeriod;
@@ -15,6 +16,7 @@ import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.Breach.Topic;
 import io.orcastrike.result.internal.wording.ReportedFault.Part;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +28,6 @@ public final class NextStepChooser {
   /** A service that is slow for longer than this is hardly just cold. */
   private static final Duration MAX_COLD_START = Duration.ofMinutes(1);
 
-  /** A run that needs more thresholds to pass is hardly meant to fail in that way. */
   private static final int MAX_OFFERED = 3;
 
   private static final List<Line> RECORD_IT =
@@ -92,10 +93,12 @@ public final class NextStepChooser {
               symptoms.trust().remedy(),
               againstMeasuredCause().map(this::withProbes).orElseGet(this::probeUndecided));
       case INCONCLUSIVE ->
-          new DisruptionWording(report)
-              .doubt()
-              .map(it -> say(it.advice()))
-              .orElseGet(this::adviceOfReasons);
+          symptoms.blamesTest()
+              ? afterFailure()
+              : new DisruptionWording(report)
+                  .doubt()
+                  .map(it -> say(it.advice()))
+                  .orElseGet(this::adviceOfReasons);
       case NOT_COMPLETED -> adviceOfReasons();
       case USAGE, NOT_PREPARED -> steps.checkTest();
       case NO_QUORUM -> say("start enough drones that accept this test, on the same server");
@@ -167,6 +170,7 @@ public final class NextStepChooser {
     List<Line> alsoLog =
         error
                 .filter(it -> failures.mayBeLogged(it) && !(isOfDrone && it.key().status() == 0))
+                .filter(_ -> !symptoms.blamesTest())
                 .isPresent()
             ? log
             : List.of();
@@ -178,7 +182,7 @@ public final class NextStepChooser {
             row(symptoms.slowLookup().isPresent(), say(SlowLookup.ADVICE)),
             coldStart(worst).map(NextSteps::warmUp),
             againstMeasuredCause().map(step -> join(step, alsoLog)),
-            row(symptoms.needsMoreArrivals(worst.worst()), RAISE_LOAD),
+            row(TestFault.needsMoreArrivals(report, worst.worst()), RAISE_LOAD),
             error.map(it -> BY_STATUS.get(it.key().status())).map(NextSteps::say),
             oneIteration(wrong, error).map(step -> join(step, alsoLog)),
             row(kind == Kind.LEDGER, say("look for those ids in the service's log")),
@@ -223,14 +227,22 @@ public final class NextStepChooser {
     return beganSuddenly ? log : steps.searchLower();
   }
 
-  /** An author whose own thresholds held may not know of the default that failed. */
+  /** An author may not know of the default that failed, or that seconds are judged. */
   private List<Line> howToAllow() {
+    List<Line> lines = new ArrayList<>();
     List<String> code = symptoms.breaches().replacements();
-    boolean isUseful =
-        symptoms.hasOwnLimits() && report.measured().succeeded() > 0 && !symptoms.isOfOneDrone();
-    return isUseful && !code.isEmpty() && code.size() <= MAX_OFFERED
-        ? List.of(Line.text("To allow this, add " + String.join(" and ", code)))
-        : List.of();
+    if (!code.isEmpty() && !failures.wasUnreachable()) {
+      lines.add(
+          Line.text(
+              "To lift the default %s, add %s"
+                  .formatted(
+                      code.size() == 1 ? "limit" : "limits",
+                      Formats.list(code, " and ", MAX_OFFERED))));
+    }
+    if (symptoms.breaches().failed().stream().anyMatch(it -> it.waited().isPresent())) {
+      lines.add(Line.sentence("if such waits are normal, add .byCount() to the threshold"));
+    }
+    return lines;
   }
 
   /** Orca's own trouble is not why a run failed. */

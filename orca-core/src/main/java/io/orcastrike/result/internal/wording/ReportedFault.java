@@ -2,7 +2,6 @@ package io.orcastrike.result.internal.wording;
 
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Verdict;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,11 +22,10 @@ public record ReportedFault(RunReport report, Fault fault, List<Fault> faults) {
     CAUSE,
     /** A doubt about the measurement. */
     TRUST,
-    /** A warning that a default limit was exceeded, unless the figures are unusable. */
-    DEFAULT_WARNING,
+
     /** Failed requests or checks of a pass, which no threshold of the plan covers. */
     UNJUDGED,
-    /** Another warning about the service, unless the figures are unusable. */
+    /** A warning about the service, unless the figures are unusable. */
     SERVICE_WARNING,
     /** A warning about the test, the load or Orca. */
     WARNING;
@@ -48,10 +46,7 @@ public record ReportedFault(RunReport report, Fault fault, List<Fault> faults) {
             TRUST;
         case Fault.Decisive _ -> WHY;
         case Fault.CauseUnknown _ -> CAUSE;
-        case Fault.DefaultExceeded it ->
-            it.threshold().faults().stream().anyMatch(each -> of(each) == TRUST)
-                ? TRUST
-                : DEFAULT_WARNING;
+        case Fault.DefaultExceeded _ -> SERVICE_WARNING;
         case Fault.StepFailed _, Fault.IterationsFailed _, Fault.CheckFailed _ -> UNJUDGED;
         case Fault.Warning it when it.topic() == Fault.Topic.LAG -> TRUST;
         case Fault.Warning it when it.topic() == Fault.Topic.SERVICE -> SERVICE_WARNING;
@@ -74,30 +69,21 @@ public record ReportedFault(RunReport report, Fault fault, List<Fault> faults) {
       case Fault.ThresholdNotPassed it ->
           new Breach(report, it.threshold())
               .inFull(ThresholdWording.explanation(it.threshold(), faults));
-      case Fault.DefaultExceeded _ -> FaultWording.text(faults);
+
       default -> new FaultWording(report.drones().size()).sentence(fault).text();
     };
   }
 
-  /** Says what to do about it. For a default, that is how to make it fail a run. */
+  /** Says what to do about it. */
   public Optional<String> advice() {
-    if (fault instanceof Fault.DefaultExceeded it) {
-      return report.verdict() == Verdict.FAILED
-          ? Optional.empty()
-          : Optional.of(ThresholdWording.advice(it.threshold()));
-    }
     return faults.stream()
         .findFirst()
         .flatMap(first -> FaultWording.ALONE.sentence(first).advice());
   }
 
-  /** Returns the text, followed by the figure of a default and by any advice. */
+  /** Returns the text, followed by any advice. */
   @Override
   public String toString() {
-    String figure =
-        fault instanceof Fault.DefaultExceeded it
-            ? "; " + new ThresholdLabels(it.threshold()).breach()
-            : "";
-    return new FaultWording.Words(text(), figure, advice()).inFull();
+    return new FaultWording.Words(text(), "", advice()).inFull();
   }
 }

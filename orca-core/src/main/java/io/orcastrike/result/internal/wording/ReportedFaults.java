@@ -32,7 +32,7 @@ public final class ReportedFaults {
     }
     switch (fault) {
       case Fault.ThresholdNotPassed it -> addThresholds(it);
-      case Fault.DefaultExceeded it -> addDefault(it);
+
       case Fault.DataMissing _ when isLossReported() -> {}
       case Fault.ThresholdsOmitted _ -> {} // reported with what was tested
       case Fault.Decisive it -> reasons.add(new ReportedFault(report, it));
@@ -72,16 +72,6 @@ public final class ReportedFaults {
   private static List<Object> cause(Fault.ThresholdNotPassed fault) {
     List<Fault> causes = fault.threshold().faults();
     return causes.isEmpty() ? List.of(fault) : ThresholdWording.cause(causes.getFirst());
-  }
-
-  private void addDefault(Fault.DefaultExceeded exceeded) {
-    List<Fault> faults =
-        ThresholdWording.leading(exceeded.threshold().faults()).stream()
-            .filter(each -> !reported.contains(each))
-            .toList();
-    if (reported.addAll(faults)) {
-      warnings.add(new ReportedFault(report, exceeded, faults));
-    }
   }
 
   /** See {@link RunReport#reasons}. */

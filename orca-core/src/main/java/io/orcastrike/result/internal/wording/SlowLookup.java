@@ -6,7 +6,6 @@ import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Stats;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,18 +17,14 @@ import java.util.stream.Stream;
 record SlowLookup(Duration length) {
   static final String ADVICE = "check the name server, and run the test again";
 
-  private static final String PHASE = " > " + Phase.DNS.label();
-
   /** Allows for the start of the first request, and for times that are rounded to seconds. */
   private static final Duration SLACK = Duration.ofSeconds(3);
 
   static Optional<SlowLookup> of(RunReport report) {
     Duration longest = report.measured().includingFailures().max().orElse(Duration.ZERO);
     return Stream.of(report.measured(), report.warmUp())
-        .flatMap(run -> run.requests().stream())
-        .flatMap(request -> request.children().stream())
-        .filter(each -> each.kind() == Stats.Kind.PHASE && each.name().endsWith(PHASE))
-        .flatMap(phase -> phase.includingFailures().max().stream())
+        .flatMap(run -> ThresholdResults.phases(run, Phase.DNS))
+        .flatMap(phase -> phase.max().stream())
         .max(Duration::compareTo)
         .filter(it -> it.compareTo(WaitTimes.SLOW_LOOKUP) > 0)
         .filter(it -> it.multipliedBy(2).compareTo(longest) > 0)

@@ -1,12 +1,9 @@
 package io.orcastrike.result.internal.wording;
 
 import io.orcastrike.api.Threshold;
-import io.orcastrike.api.internal.Durations;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
-import io.orcastrike.result.Stats;
-import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.Breach.Topic;
@@ -31,9 +28,6 @@ public record Symptoms(
     Trust trust,
     boolean fellBehind) {
   private static final int MAX_ERRORS = 2;
-
-  /** A throughput within this share of the rate that was sent has kept up with it. */
-  private static final double RATE_TOLERANCE = 0.1;
 
   public static Symptoms of(RunReport run) {
     return of(run, false);
@@ -65,6 +59,11 @@ public record Symptoms(
   /** Tells whether users abandoned a workload, although no threshold failed. */
   boolean wasOnlyAbandoned() {
     return breaches.failed().isEmpty() && !report.faults(Fault.WorkloadAbandoned.class).isEmpty();
+  }
+
+  /** Tells whether the run has no verdict only because of the test. */
+  public boolean blamesTest() {
+    return report.verdict() == Verdict.INCONCLUSIVE && TestFault.explainAll(report);
   }
 
   boolean hasOwnLimits() {
@@ -101,7 +100,10 @@ public record Symptoms(
     }
     return breaches.failed().stream()
         .map(Breach::worst)
-        .anyMatch(each -> each.kind() == Threshold.Kind.THROUGHPUT && !needsMoreArrivals(each));
+        .anyMatch(
+            each ->
+                each.kind() == Threshold.Kind.THROUGHPUT
+                    && !TestFault.needsMoreArrivals(report, each));
   }
 
   /** Tells whether the run failed on timeouts, its own or those of a gateway. */
@@ -121,21 +123,6 @@ public record Symptoms(
         || failures.wasUnreachable()
         || (!isSlow()
             && isCommonestError(it -> failures.mayBeLostMessage(it) && failures.everSucceeded(it)));
-  }
-
-  /**
-   * Tells whether the service kept up with all arrivals, but they were too few for a throughput.
-   */
-  boolean needsMoreArrivals(ThresholdResult result) {
-    if (result.kind() != Threshold.Kind.THROUGHPUT
-        || report.iterationTotals().succeeded() < report.iterationTotals().planned()
-        || report.workloads().values().stream().anyMatch(it -> it.plannedUsers().isPresent())) {
-      return false;
-    }
-    Stats judged = ThresholdResults.select(result, ThresholdResults.judged(result, report));
-    double sent = judged.count() / Durations.seconds(judged.loadTime());
-    return sent <= result.bound()
-        && Math.abs(result.observed().orElse(0) - sent) < RATE_TOLERANCE * sent;
   }
 
   /** Tells whether the commonest error is a limit of the client, and nothing else was slow. */

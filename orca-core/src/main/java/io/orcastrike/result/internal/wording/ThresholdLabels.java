@@ -3,6 +3,7 @@ package io.orcastrike.result.internal.wording;
 import io.orcastrike.api.Rate;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.Remark;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.ThresholdResult.State;
@@ -31,10 +32,13 @@ public record ThresholdLabels(ThresholdResult result) {
     return figure() + ": " + limit();
   }
 
-  /** Returns the measured figure with its limit, as a clause. */
+  /** Returns the measured figure with its limit, or the wait that broke it, as a clause. */
   public String breach() {
     if (mustSucceedOnce()) {
       return "%s was %s, but it must succeed once".formatted(result.description(), observed());
+    }
+    if (result.faults().stream().anyMatch(Fault.UsersWaited.class::isInstance)) {
+      return FaultWording.text(result.faults()) + ", which breaks " + result.expression();
     }
     String measured = figure() + " was " + observed();
     String limit = ", " + limit() + byDefault();

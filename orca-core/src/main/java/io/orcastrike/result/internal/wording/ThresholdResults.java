@@ -1,8 +1,10 @@
 package io.orcastrike.result.internal.wording;
 
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.client.Phase;
 import io.orcastrike.api.internal.LeakNames;
 import io.orcastrike.result.DisruptionResult;
+import io.orcastrike.result.Distribution;
 import io.orcastrike.result.FailurePeriod;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Remark;
@@ -116,6 +118,23 @@ public final class ThresholdResults {
     return result.ofIterations()
         ? result.scenario().map(run::scenario).orElse(run).iterations()
         : requests(result, run);
+  }
+
+  /** Returns the shortest time of a threshold's failures, if all are requests that timed out. */
+  public static Optional<Double> timeoutMicros(ThresholdResult result, Stats run) {
+    Stats calls = requests(result, run);
+    Distribution times = calls.failureTimesMicros();
+    return calls.timeouts() == calls.failed() && times.count() == calls.failed()
+        ? times.min().stream().asDoubleStream().boxed().findAny()
+        : Optional.empty();
+  }
+
+  /** Returns one phase of each of some requests, with its failures. */
+  static Stream<Stats> phases(Stats requests, Phase phase) {
+    return requests.requests().stream()
+        .flatMap(request -> request.children().stream())
+        .filter(it -> it.kind() == Stats.Kind.PHASE && it.name().endsWith(" > " + phase.label()))
+        .map(Stats::includingFailures);
   }
 
   /** Returns the requests that a threshold applies to, or that its iterations made. */

@@ -155,8 +155,7 @@ public final class ThresholdWording {
               ? "the service was failing before the disruption"
               : DisruptionWording.symptom(it).map("the service was "::concat).orElse("");
       case Remark.RecoveredBetween _ -> "too few requests were sent to tell whether it was in time";
-      case Remark.CodeOverran _ ->
-          "the recovery is not proven, since code that still runs can disturb the service again";
+      case Remark.CodeOverran _ -> "the recovery is not proven, since the code ran for too long";
       case Remark.NotBegun _ -> "the disruption did not begin";
     };
   }
@@ -213,11 +212,6 @@ public final class ThresholdWording {
     return text.toString();
   }
 
-  /** Gives the line that would make a default fail the run. */
-  static String advice(ThresholdResult result) {
-    return "to fail such a run, add " + source(result, Formats.exact(result.bound()));
-  }
-
   /**
    * Returns the threshold that replaces a default. There is none for a final check, and Orca does
    * not suggest tolerating faulty writes or leaks.
@@ -246,7 +240,7 @@ public final class ThresholdWording {
           case LOST_CONNECTIONS -> "lostConnections()";
           case INTERRUPTED -> "interrupted()";
           case FAILED_TIME -> "failedTime(%s)".formatted(subject);
-          case STALLED_TIME -> "stalledTime(%s)".formatted(subject);
+          case STALLED_TIME -> "stalledTime(%s)".formatted(subject); // only in stored results
           case DROPPED -> "dropped(%s)".formatted(subject);
           case CHECK_RATE -> "checkRate(%s)".formatted(subject);
           default -> "slowdown()";

@@ -194,7 +194,7 @@ public record Trust(RunReport report) {
     long dropped = report.iterationTotals().dropped().total();
     boolean isDisrupted = report.disruptions().stream().anyMatch(DisruptionResult::hasBegun);
     return switch (report.validity()) {
-      case AS_PLANNED -> isUsable() ? onTime(dropped) : "the figures cannot be judged";
+      case AS_PLANNED -> isUsable() ? onTime(dropped) : "the run cannot judge the service";
       case LATE, UNDECIDED -> "";
       case NOT_AS_PLANNED ->
           dropped == 0

@@ -66,6 +66,13 @@ public final class SimulatedRun {
   private Optional<Consumer<Progress>> watcher = Optional.empty();
   private Optional<Path> logFolder = Optional.empty();
   private boolean endsWhenIdle = true;
+  private long abortMillis = Long.MAX_VALUE;
+  private Duration codeTime = Duration.ofMillis(800);
+
+  /** Sets how long the code of each disruption takes. */
+  public void codeTakes(Duration given) {
+    codeTime = given;
+  }
 
   /** Lets the run last until its planned end, even if all its users have left. */
   public void neverEndEarly() {
@@ -80,6 +87,11 @@ public final class SimulatedRun {
   /** Shows the progress to a watcher at each tick. */
   public void watch(Consumer<Progress> given) {
     watcher = Optional.of(given);
+  }
+
+  /** Returns when a threshold first demanded the end of the run, which goes on all the same. */
+  public long abortMillis() {
+    return abortMillis;
   }
 
   /** Returns the milliseconds since the start of the run. */
@@ -119,7 +131,8 @@ public final class SimulatedRun {
             new DisruptionEvent(
                 each.name(),
                 state,
-                each.start().plusMillis(state == DisruptionResult.State.RETURNED ? 800 : 0),
+                each.start()
+                    .plus(state == DisruptionResult.State.RETURNED ? codeTime : Duration.ZERO),
                 ""));
       }
     }
@@ -132,6 +145,9 @@ public final class SimulatedRun {
       for (long tick = T0; lasts.size() < drones; tick = (time.get() / TICK + 1) * TICK) {
         advanceTo(tick, team);
         watcher.ifPresent(each -> each.accept(progress(plan, results)));
+        if (results.abortDemanded().isPresent()) {
+          abortMillis = Math.min(abortMillis, millis());
+        }
         if (endsWhenIdle && results.cutShortIfIdle()) {
           team.forEach(drone -> drone.load.stop());
         }

@@ -65,6 +65,7 @@ class EncodedThresholdTest {
 
       assertThat(sent(plain)).isEqualTo(plain);
       assertThat(sent(timed)).isEqualTo(timed);
+      assertThat(sent(timed.byCount())).isEqualTo(timed.byCount()).isNotEqualTo(timed);
     }
   }
 

@@ -33,9 +33,9 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.AffectedWrites;
+import io.orcastrike.result.Fault;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.LedgerResult;
-import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult.State;
 import io.orcastrike.result.Verdict;
@@ -43,7 +43,6 @@ import io.orcastrike.result.internal.LedgerResultDataBuilder;
 import io.orcastrike.result.internal.wording.ReportedFault;
 import io.orcastrike.result.internal.wording.ReportedFault.Part;
 import io.orcastrike.result.internal.wording.ReportedFaults;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -95,7 +94,10 @@ class DefaultThresholdsTest {
       assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(PASSED);
       assertThat(report.thresholds()).hasSize(thresholds.length);
       assertThat(new ReportedFaults(report).warnings())
-          .noneMatch(each -> each.part() == Part.DEFAULT_WARNING);
+          .noneMatch(
+              each ->
+                  each.part() == Part.SERVICE_WARNING
+                      && each.fault() instanceof Fault.ConnectionsLost);
     }
 
     /** Checks that only a default fails it, and returns the one reason. */
@@ -108,26 +110,21 @@ class DefaultThresholdsTest {
       return report.reasons().getFirst();
     }
 
+    /** Checks that a default breaks, for which the test is to blame. Returns the one reason. */
+    String breaks(Threshold... thresholds) {
+      RunReport report = with(thresholds).report();
+      assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(Verdict.INCONCLUSIVE);
+      assertThat(report.reasons()).singleElement().asString().contains("by default");
+      return report.reasons().getFirst();
+    }
+
     /** Checks that it passes, and returns the one warning. */
     String warns(Threshold... thresholds) {
       RunReport report = with(thresholds).report();
       assertThat(report.verdict()).as("%s", report.reasons()).isEqualTo(PASSED);
       assertThat(report.thresholds()).hasSize(thresholds.length);
-      assertThat(notices(report))
-          .isEqualTo(new ReportedFaults(report).warnings())
-          .singleElement()
-          .returns(Part.DEFAULT_WARNING, ReportedFault::part);
+      assertThat(notices(report)).isEqualTo(new ReportedFaults(report).warnings()).hasSize(1);
       return report.warnings().getFirst();
-    }
-
-    /**
-     * Checks a row that a limit replaces without allowing the fault, and the line that it offers.
-     */
-    void offers(Threshold own, Threshold offered, String source) {
-      failsBesideOtherLimits();
-      assertThat(warns(own)).endsWith(" add .threshold(" + source + ")");
-      assertThat(with(offered, own).state()).isEqualTo(State.FAILED);
-      assertThat(with(offered, own).verdict()).isEqualTo(FAILED);
     }
 
     void failsBesideOtherLimits() {
@@ -288,15 +285,15 @@ class DefaultThresholdsTest {
   @Test
   void limitsArrivalsThatWereCutOff() {
     arrivalsCutOff(ARRIVALS, 5, 100).passes();
-    assertThat(arrivalsCutOff(ARRIVALS, 6, 100).fails())
+    assertThat(arrivalsCutOff(ARRIVALS, 6, 100).breaks())
         .isEqualTo(
             "cut-off share of scenario \"a\" was 6%, limit 5% by default: 6 of 100 arrivals of"
                 + " scenario \"a\" were cut off before they finished; raise"
                 + " grace(...) to let the iterations finish");
     arrivalsCutOff(ARRIVALS, 2, 4).passes();
-    arrivalsCutOff(ARRIVALS, 3, 4).fails();
+    arrivalsCutOff(ARRIVALS, 3, 4).breaks();
     arrivalsCutOff(ARRIVALS.grace(ofSeconds(5)), 50, 100).passes();
-    arrivalsCutOff(ARRIVALS.grace(ofSeconds(5)), 51, 100).fails();
+    arrivalsCutOff(ARRIVALS.grace(ofSeconds(5)), 51, 100).breaks();
   }
 
   @Test
@@ -311,8 +308,9 @@ class DefaultThresholdsTest {
     for (Story story : List.of(arrivalsCutOff(ARRIVALS, 80, 100), usersCutOff(4, 20, 20))) {
       story.passes(interrupted().atMost(0.9));
       story.passes(interrupted().scenario("a").atMost(0.9));
-      story.fails(interrupted().scenario("c").atMost(0.9), ON_ERRORS, ON_TIME);
     }
+    arrivalsCutOff(ARRIVALS, 80, 100).breaks(interrupted().scenario("c").atMost(0.9));
+    usersCutOff(4, 20, 20).fails(interrupted().scenario("c").atMost(0.9), ON_ERRORS, ON_TIME);
   }
 
   @Test
@@ -341,17 +339,9 @@ class DefaultThresholdsTest {
             "the share of failed requests of scenario \"a\" was 6%, limit 5% by default;"
                 + " it failed from 00:59 (20 arrivals a second) to the end: 6 of 100 requests of"
                 + " scenario \"a\" failed");
-    assertThat(requests(94, 6).warns(SAFETY_STOP))
-        .isEqualTo(
-            "6 of 100 requests of scenario \"a\" failed; the share of failed requests of scenario"
-                + " \"a\" was 6%, limit 5% by default; to fail such a run, add"
-                + " .threshold(errorRate().scenario(\"a\").atMost(0.05))");
     requests(94, 6).passes(ON_ERRORS);
-    requests(94, 6)
-        .offers(
-            SAFETY_STOP,
-            errorRate().scenario("a").atMost(0.05),
-            "errorRate().scenario(\"a\").atMost(0.05)");
+    requests(94, 6).passes(SAFETY_STOP);
+    requests(94, 6).failsBesideOtherLimits();
   }
 
   @Test
@@ -360,11 +350,8 @@ class DefaultThresholdsTest {
     journeys(1, 2).passes();
     journeys(1, 3).fails();
     journeys(94, 6).passes(ON_ERRORS);
-    journeys(94, 6)
-        .offers(
-            SAFETY_STOP,
-            errorRate().scenario("a").iterations().atMost(0.05),
-            "errorRate().scenario(\"a\").iterations().atMost(0.05)");
+    journeys(94, 6).passes(SAFETY_STOP);
+    journeys(94, 6).failsBesideOtherLimits();
   }
 
   @Test
@@ -380,23 +367,20 @@ class DefaultThresholdsTest {
                     .opened("a", "sse", 100)
                     .opened("c", "sse", 900)
                     .lost("a", "sse", 6, "reset"))
-        .offers(
-            lostConnections().atMost(0.01),
-            lostConnections().scenario("a").atMost(0.05),
-            "lostConnections().scenario(\"a\").atMost(0.05)");
+        .warns(lostConnections().atMost(0.01));
   }
 
   @Test
   void limitsTheFailedRequestsOfOneName() {
-    payments(70, 30).passes();
+    payments(90, 10).passes();
     payments(1, 2).passes();
     payments(1, 3).fails();
-    payments(69, 31).passes(ON_ERRORS);
-    payments(69, 31)
-        .offers(
-            errorRate().eachRequest().below(0.99).abort(),
-            errorRate().scenario("a").step("pay").atMost(0.3),
-            "errorRate().scenario(\"a\").step(\"pay\").atMost(0.3)");
+    payments(89, 11).fails(SAFETY_STOP);
+    payments(89, 11).passes(ON_ERRORS);
+    payments(49, 51).failsBesideOtherLimits();
+    assertThat(payments(49, 51).warns(errorRate().below(0.1)))
+        .startsWith("\"pay\" failed 51 of 100 times");
+    assertThat(payments(50, 50).with(errorRate().below(0.1)).report().warnings()).isEmpty();
   }
 
   @Test
@@ -429,44 +413,17 @@ class DefaultThresholdsTest {
   }
 
   @Test
-  void judgesErrorsAndChecksOnlyWhileThePlanJudgesErrors() {
-    Threshold earlier = errorRate().below(0.01).until(ofSeconds(30));
-    for (Story story : List.of(timeLost(3, 126), payments(5, 5), checks(5, 5))) {
-      story.passes(earlier);
-      story.fails(earlier, errorRate().below(0.01));
-      story.fails(errorRate().scenario("c").below(0.01).until(ofSeconds(30)));
+  void judgesErrorsAndChecksOutsideThePeriodOfAThreshold() {
+    for (Story story : List.of(timeLost(3, 126), payments(5, 5), checks(5, 5), drops(3, 10))) {
+      story.fails(errorRate().atMost(0).until(ofSeconds(30)));
+      story.fails(errorRate().atMost(1).until(ofSeconds(59)));
     }
-    connections(10, 20).fails(earlier);
-  }
-
-  @Test
-  void showsNoFailedDefaultBeforeThePlanJudgesErrors() {
-    ScriptedRun run =
-        new Story(
-                ARRIVALS, it -> it.seconds(10, s -> s.iterations(1, 9, 5).requests("pay", 1, 9, 5)))
-            .with(errorRate().below(0.01).from(ofSeconds(30)));
-
-    Progress progress =
-        run.results()
-            .progress(
-                "run",
-                ofSeconds(11),
-                ofSeconds(60),
-                Progress.State.RUNNING,
-                false,
-                _ -> true,
-                List.of());
-
-    assertThat(progress.thresholds()).noneMatch(each -> each.state() == State.FAILED);
-  }
-
-  @Test
-  void judgesACheckInTheTimesOfEachScenarioInWhichItFailed() {
-    UnaryOperator<Slices> outage = s -> s.iterations(100, 0, 5).check("c", "ok", 50, 150);
-    Threshold earlier = errorRate().scenario("c").below(0.01).until(ofSeconds(30));
-
-    Story.of(ARRIVALS, s -> outage.apply(s).check("a", "ok", 0, 100)).fails(earlier);
-    Story.of(ARRIVALS, s -> outage.apply(s).check("a", "ok", 99, 1)).passes(earlier);
+    timeLost(3, 126).passes(errorRate().atMost(1).from(ofSeconds(59)));
+    payments(5, 5).passes(errorRate().atMost(1).from(ofSeconds(59)));
+    checks(5, 5).fails(errorRate().atMost(1).from(ofSeconds(59)));
+    checks(5, 5).passes(checkRate("ok").atLeast(0).from(ofSeconds(59)));
+    drops(3, 10).passes(dropped().atMost(1).from(ofSeconds(59)));
+    drops(3, 10).fails(dropped().atMost(1).until(ofSeconds(59)));
   }
 
   @Test
@@ -477,8 +434,8 @@ class DefaultThresholdsTest {
 
   @Test
   void neverOverrulesALimitOnTheSameMetric() {
-    payments(5, 5).warns(errorRate().step("pay").below(0.6).abort());
-    payments(5, 5).warns(errorRate().eachRequest().below(0.6).abort());
+    payments(5, 5).passes(errorRate().step("pay").below(0.6).abort());
+    payments(5, 5).passes(errorRate().eachRequest().below(0.6).abort());
     payments(5, 5).fails(errorRate().step("page").below(0.01));
   }
 
@@ -506,11 +463,9 @@ class DefaultThresholdsTest {
       slowingDown(load, 1_500, 3_100).fails();
       slowingDown(load, 10, 1_050).fails(ON_ERRORS);
       slowingDown(load, 10, 1_050).passes(ON_TIME);
-      slowingDown(load, 10, 1_050)
-          .offers(
-              p50().below(ofSeconds(1)).from(ofSeconds(1)),
-              slowdown().scenario("a").atMost(2),
-              "slowdown().scenario(\"a\").atMost(2)");
+      slowingDown(load, 10, 1_050).fails(p50().below(ofSeconds(1)).from(ofSeconds(1)).byCount());
+      slowingDown(load, 10, 1_050).fails(ON_TIME.until(ofSeconds(40)));
+      slowingDown(load, 10, 1_050).passes(ON_TIME.from(ofSeconds(29)));
     }
   }
 
@@ -518,16 +473,6 @@ class DefaultThresholdsTest {
   void neverFailsAStall() {
     stall(18_400, 3).passes();
     stall(30_000, 10).passes();
-  }
-
-  @Test
-  void explainsWhyALimitOnTimeMissedASlowdown() {
-    assertThat(slowingDown(USERS, 10, 3_000).warns(p50().below(ofSeconds(1)).from(ofSeconds(1))))
-        .matches(
-            "\"pay\" became slower from 00:30 on: its mean time rose from 10 ms to 3 s; slowdown"
-                + " factor of scenario \"a\" was"
-                + " [56][.0-9]*, limit 2 by default; to fail such a run, add"
-                + " .threshold\\(slowdown.*");
   }
 
   @Test
@@ -566,22 +511,18 @@ class DefaultThresholdsTest {
   }
 
   @Test
-  void offersNoLineToARunThatFailsAnyway() {
-    RunReport report =
-        payments(4, 6).with(errorRate().below(0.1), max().below(Duration.ofMillis(1))).report();
-
-    assertThat(report.verdict()).isEqualTo(FAILED);
-    assertThat(new ReportedFaults(report).warnings())
-        .singleElement()
-        .returns(Part.DEFAULT_WARNING, ReportedFault::part)
-        .asString()
-        .endsWith("failed requests of \"pay\" in \"a\" was 60%, limit 30% by default");
+  void printsTheLineThatLiftsAFailedDefault() {
+    assertThat(payments(5, 5).with().report().loadAnswer().next().getLast().text())
+        .isEqualTo(
+            "To lift the default limit, add"
+                + " .threshold(errorRate().scenario(\"a\").step(\"pay\").atMost(…))");
+    payments(5, 5).passes(errorRate().scenario("a").step("pay").atMost(0.5));
   }
 
   @Test
   void escapesANameInTheLineThatItOffers() {
-    assertThat(request("a\"b\\c$0\n", 4, 6).warns(errorRate().below(0.1)))
-        .endsWith(".step(\"a\\\"b\\\\c$0\\n\").atMost(0.3))");
+    assertThat(request("a\"b\\c$0\n", 4, 6).with().report().loadAnswer().next().getLast().text())
+        .endsWith(".step(\"a\\\"b\\\\c$0\\n\").atMost(…))");
   }
 
   @ParameterizedTest

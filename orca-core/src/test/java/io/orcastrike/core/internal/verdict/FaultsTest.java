@@ -13,8 +13,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult;
 import io.orcastrike.result.internal.wording.ReportedFault;
-import io.orcastrike.result.internal.wording.ReportedFault.Part;
-import io.orcastrike.result.internal.wording.ReportedFaults;
 import org.junit.jupiter.api.Test;
 
 /** Each fault is reported once, by its cause, however many thresholds it broke. */
@@ -39,8 +37,7 @@ class FaultsTest {
         .hasToString(
             "the share of failed requests was 8.29%, limit 1%, all through the run: \"pay\" failed"
                 + " 15 of 15 times with status 500");
-    assertThat(new ReportedFaults(report).warnings())
-        .noneMatch(each -> each.part() == Part.DEFAULT_WARNING);
+    assertThat(report.warnings()).noneMatch(each -> each.contains("pay"));
   }
 
   @Test
@@ -83,7 +80,7 @@ class FaultsTest {
             "the share of failed requests of scenario \"a\" was 74%, limit 5% by default, all"
                 + " through the run: \"home\" failed 90 of 100 times with status 503; so did"
                 + " \"cart\" (50 of 100) and 1 more",
-            "the share of failed requests of \"pay\" in \"a\" was 100%, limit 30% by default, all"
+            "the share of failed requests of \"pay\" in \"a\" was 100%, limit 10% by default, all"
                 + " through the run: \"pay\" failed 15 of 15 times: broken");
   }
 

@@ -45,12 +45,12 @@ class MetricValuesTest {
   }
 
   @Test
-  void readsTheLatencyOfSuccessesInMilliseconds() {
+  void readsTheLatencyOfSuccessesButTheMaximumOfAll() {
     content = s -> s.succeeded(90, 10).failed(10, 500);
 
     assertMillis(Metric.p99(), 10);
     assertMillis(Metric.mean(), 10);
-    assertMillis(Metric.max(), 10);
+    assertMillis(Metric.max(), 500);
     assertMillis(Metric.p99().includingFailures(), 500);
     assertMillis(Metric.p90().includingFailures(), 10);
   }

@@ -127,7 +127,7 @@ class ObservedValuesTest {
     assertObserves(p95(), stats -> millis(stats.p95()));
     assertObserves(Metric.percentile(99.9), stats -> millis(stats.percentile(99.9)));
     assertObserves(mean(), stats -> millis(stats.mean()));
-    assertObserves(max(), stats -> millis(stats.max()));
+    assertObserves(max(), stats -> millis(stats.includingFailures().max()));
     assertObserves(p95().includingFailures(), stats -> millis(stats.includingFailures().p95()));
   }
 

@@ -28,6 +28,7 @@ import io.orcastrike.core.internal.metrics.Slices;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.Verdict;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -194,14 +195,14 @@ class PeriodsTest {
   }
 
   @Test
-  void failsWithoutDataButCountsZero() {
+  void isInconclusiveWithoutDataButCountsZero() {
     Function<Threshold, ScriptedRun> gap =
         threshold ->
             ScriptedRun.of(LOAD, during(10, 14, threshold))
                 .seconds(10, GOOD)
                 .idle(4)
                 .seconds(16, GOOD);
-    assertThat(gap.apply(P95).verdict()).isEqualTo(FAILED);
+    assertThat(gap.apply(P95).verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(gap.apply(P95).notices())
         .containsExactly(
             "p95 of all requests from 00:10 until 00:14 has no data: nothing was measured for this"
@@ -238,12 +239,13 @@ class PeriodsTest {
   }
 
   @Test
-  void softensOnlyTheDefaultsOfScenariosThatHaveLoadInIt() {
+  void liftsTheDefaultsOnlyWithinIt() {
     Threshold lenient = errorRate().below(0.5);
     ScriptedRun missed = oneAfterTheOther(2, lenient.from(ofSeconds(10)));
     assertThat(missed.state()).isEqualTo(State.PASSED);
     assertThat(missed.verdict()).isEqualTo(FAILED);
-    assertThat(oneAfterTheOther(2, lenient.from(ofSeconds(9))).verdict()).isEqualTo(PASSED);
+    assertThat(oneAfterTheOther(2, lenient.from(ofSeconds(9))).verdict()).isEqualTo(FAILED);
+    assertThat(oneAfterTheOther(2, lenient.until(ofSeconds(10))).verdict()).isEqualTo(PASSED);
   }
 
   @Test

@@ -156,22 +156,33 @@ class RecoveriesTest {
   }
 
   @Test
-  void codeThatOverrunsAlthoughTheServiceIsBackOrUntroubledIsInconclusive() {
+  void codeMayOutlastTheLimitButNotTheLoad() {
     for (int outage : List.of(0, 3)) {
-      RunReport report = endingAt(new Service(0, 10, 1, 0), outage, State.RETURNED, 55).report();
+      Service service = new Service(0, 10, 1, 0);
+      RunReport tooLong = endingAt(service, outage, State.RETURNED, 71).report();
 
-      assertThat(report.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
-      assertThat(report.loadAnswer().headline())
-          .isEqualTo("no result for plan: the code of \"restart\" still ran at its limit of 20 s");
+      assertThat(endingAt(service, outage, State.RETURNED, 69).verdict()).isEqualTo(Verdict.PASSED);
+      assertThat(tooLong.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+      assertThat(tooLong.loadAnswer().headline())
+          .isEqualTo(
+              "no result for plan: the code of \"restart\" ran until 01:11, too long to prove the"
+                  + " recovery");
     }
   }
 
   @Test
-  void saysThatALateStartExplainsAnOverrun() {
-    ScriptedRun run = new Service(0, 10, 1, 0).script(0, 20, ofSeconds(4), _ -> false);
-    run.results().add(new DisruptionEvent("restart", State.RETURNED, ofSeconds(52), ""));
+  void blamesTheServiceForErrorsAfterTheLimitUnlessOrcaMadeTheCodeOverrun() {
+    for (int late : List.of(0, 4)) {
+      ScriptedRun run = new ScriptedRun(new Service(0, 10, 1, 0).plan(20), 1);
+      run.results()
+          .add(new DisruptionEvent("restart", State.UNFINISHED, ofSeconds(START + late), ""));
+      run.results().add(new DisruptionEvent("restart", State.RETURNED, ofSeconds(53), ""));
+      run.seconds(51, s -> s.iterations(10, 0, 5))
+          .seconds(2, s -> s.iterations(0, 10, 5))
+          .seconds(17, s -> s.iterations(10, 0, 5));
 
-    assertThat(run.report().loadAnswer().headline()).endsWith("because Orca began it 4 s late");
+      assertThat(run.verdict()).isEqualTo(late == 0 ? Verdict.FAILED : Verdict.INCONCLUSIVE);
+    }
   }
 
   @Test

@@ -170,7 +170,7 @@ class RequestThresholdsTest {
   void latePausesDoNotReduceTheLoadOfArrivals() {
     var arrivals = LoadProfile.arrivalRate(perSecond(93)).hold(ofSeconds(10));
 
-    assertThat(thinking(arrivals, RATE, 200).verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(thinking(arrivals, RATE, 200).state()).isEqualTo(State.FAILED);
   }
 
   /** A hundred users think for a second, and make 93 requests a second instead of 96. */

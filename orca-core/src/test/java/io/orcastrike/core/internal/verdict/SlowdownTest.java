@@ -63,7 +63,7 @@ class SlowdownTest {
   @Test
   void failsSlowCallsThatAreTooFewForAPercentile() {
     Threshold p95 = p95().below(ofMillis(500));
-    ScriptedRun run = slowingDown(USERS, p95);
+    ScriptedRun run = slowingDown(USERS, p95.byCount());
     assertThat(run.state()).isEqualTo(State.PASSED);
     assertThat(run.result("slowdown").state()).isEqualTo(State.FAILED);
     assertThat(slowingDown(USERS, p95.over(ofSeconds(10))).verdict()).isEqualTo(FAILED);

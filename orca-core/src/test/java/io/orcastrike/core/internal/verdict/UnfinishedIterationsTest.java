@@ -82,7 +82,8 @@ class UnfinishedIterationsTest {
             "%s of %s arrivals of scenario \"a\" were cut off before they finished"
                 .formatted(cut, 100 + cut));
     assertThat(notices(report).getFirst().advice())
-        .hasValue("raise grace(...) to let the iterations finish");
+        .hasValue(
+            "find out why they took so long, or raise grace(...) to let the iterations finish");
   }
 
   @Test
@@ -121,12 +122,12 @@ class UnfinishedIterationsTest {
   }
 
   @Test
-  void failsUsersWhoLoopForEverAndOffersIsActive() {
+  void doesNotJudgeUsersWhoLoopForEverAndOffersIsActive() {
     ScriptedRun run =
         ScriptedRun.of(LoadProfile.users(5).hold(ofSeconds(10)))
             .seconds(10, s -> s.requests("segment", 5, 0, 5))
             .second(s -> s.interrupted(5, 10_000));
-    assertThat(run.verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(run.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
     assertThat(run.notices())
         .containsExactly(
             "cut-off share of scenario \"a\" was 100%, limit 75% by default: 5 of 5 iterations of"

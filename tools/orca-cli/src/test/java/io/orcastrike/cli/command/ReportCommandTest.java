@@ -62,7 +62,7 @@ class ReportCommandTest {
     console = console.again();
     assertThat(console.run("report", "other.json")).isEqualTo(2);
     assertThat(console.err())
-        .contains("unsupported schema (expected \"orca.result/15\", found \"other\"")
+        .contains("unsupported schema (expected \"orca.result/16\", found \"other\"")
         .contains("other.json")
         .contains("try: a run's output folder, orca-out/RUN");
     console = console.again();

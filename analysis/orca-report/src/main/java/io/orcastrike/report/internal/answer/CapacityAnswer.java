@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -39,7 +40,7 @@ public final class CapacityAnswer {
   /** The highest load that always passed, or 0. */
   private final double low;
 
-  /** The lowest load that always failed, or infinity. */
+  /** The lowest load at which the service always failed, or infinity. */
   private final double high;
 
   private CapacityAnswer(CapacitySearchResult search, DecidingRuns runs) {
@@ -48,7 +49,9 @@ public final class CapacityAnswer {
     capacity = search.capacity();
     scale = new LoadScale(search.planned());
     low = capacity.low().orElse(0);
-    high = capacity.high().orElse(Double.POSITIVE_INFINITY);
+    high =
+        (runs.blameTest() ? OptionalDouble.empty() : capacity.high())
+            .orElse(Double.POSITIVE_INFINITY);
   }
 
   public static StyledAnswer of(CapacitySearchResult search, DecidingRuns runs) {
@@ -137,7 +140,7 @@ public final class CapacityAnswer {
   }
 
   private boolean isUsable() {
-    return low > 0 || (capacity.high().isPresent() && runs.highestPass().isEmpty());
+    return low > 0 || (Double.isFinite(high) && runs.highestPass().isEmpty());
   }
 
   private List<String> tested() {
@@ -211,7 +214,7 @@ public final class CapacityAnswer {
       doubts.addAll(doubts(run, _ -> true));
       new Trust(run.report()).lateness().ifPresent(it -> doubts.add(at(run.trial(), it)));
     }
-    if (!doubts.isEmpty()) {
+    if (!doubts.isEmpty() || runs.blameTest()) {
       doubts.add("the capacity may be higher");
     }
     runs.highestPass()

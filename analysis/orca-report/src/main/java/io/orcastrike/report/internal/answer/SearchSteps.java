@@ -49,7 +49,8 @@ record SearchSteps(CapacitySearchResult result, DecidingRuns runs) {
     return switch (result.outcome()) {
       case UNFINISHED -> finish();
       case MIXED -> afterFreeingTheMachine(holdLonger());
-      case LIMITED_BY_ORCA -> strengthenOrca();
+      case LIMITED_BY_ORCA ->
+          runs.blameTest() ? remedy(runs.lowestFailure().orElseThrow()) : strengthenOrca();
       case NEVER_FAILED -> headroom > 0 ? keep(headroom) : searchUpTo(2 * planned);
       case FOUND, NEVER_PASSED ->
           afterFreeingTheMachine(

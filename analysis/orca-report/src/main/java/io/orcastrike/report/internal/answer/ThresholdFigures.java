@@ -23,11 +23,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The table of a run's thresholds: the author's, and any default that did not pass. */
 public record ThresholdFigures(RunReport report) {
   private static final int MAX_ROWS = 8;
+  private static final int MAX_NOTES = 2;
 
   /** Returns each threshold once, the worst first. */
   static Figures<?> of(RunReport report, Breaches breaches) {
@@ -39,7 +41,13 @@ public record ThresholdFigures(RunReport report) {
                 each -> report.measured().count() > 0 || ThresholdResults.isBreach(report, each));
     return figures(shown, MAX_ROWS, figures::mark, figures::when, figures::notCounted)
         .noting(figures.noteOnExcused())
-        .noting(breaches.worst().map(Breach::note).orElse(""));
+        .noting(
+            breaches.all().stream()
+                .map(Breach::note)
+                .filter(note -> !note.isEmpty())
+                .distinct()
+                .limit(MAX_NOTES)
+                .collect(Collectors.joining("; ")));
   }
 
   /** Returns the thresholds in detail: one on each request has a row for each. */

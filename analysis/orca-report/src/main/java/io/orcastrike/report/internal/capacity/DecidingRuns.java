@@ -4,6 +4,7 @@ import io.orcastrike.report.capacity.Capacity.Outcome;
 import io.orcastrike.report.capacity.Capacity.Trial;
 import io.orcastrike.report.capacity.EarlyEnd;
 import io.orcastrike.result.RunReport;
+import io.orcastrike.result.internal.wording.Symptoms;
 import java.util.Optional;
 
 /**
@@ -28,6 +29,17 @@ public record DecidingRuns(
   /** Returns the best trial if it passed. */
   public Optional<TrialRun> highestPass() {
     return best.filter(run -> run.trial.outcome() == Outcome.PASSED);
+  }
+
+  /** Tells whether the test, and not the service, failed at the lowest load that failed. */
+  public boolean blameTest() {
+    return lowestFailure.stream().anyMatch(run -> Symptoms.of(run.report).blamesTest());
+  }
+
+  /** Returns the outcome of a search, given the one that follows from its loads alone. */
+  public SearchOutcome outcome(SearchOutcome ofLoads) {
+    boolean hasBound = ofLoads == SearchOutcome.FOUND || ofLoads == SearchOutcome.NEVER_PASSED;
+    return hasBound && blameTest() ? SearchOutcome.LIMITED_BY_ORCA : ofLoads;
   }
 
   /** Returns the deciding runs after one more trial. */

@@ -13,7 +13,7 @@ public enum SearchOutcome {
   NEVER_PASSED,
   /** Some trials passed and some failed, but no load reliably passed, or none reliably failed. */
   MIXED,
-  /** Orca or its drones did not reach a load at which a threshold fails. */
+  /** Orca, its drones or the test did not reach a load at which the service fails. */
   LIMITED_BY_ORCA,
   /** The search ended early: it ran out of trials or was stopped. */
   UNFINISHED

@@ -89,7 +89,11 @@ public record TrialEvaluator(Plan plan, Journey journey) {
                   ? trial(load, report, Outcome.PASSED, behind)
                   : failure(load, report, behind));
       case FAILED -> Optional.of(failure(load, report, reasons));
-      case INCONCLUSIVE, INVALID -> Optional.of(trial(load, report, Outcome.INVALID, reasons));
+      case INCONCLUSIVE, INVALID ->
+          Optional.of(
+              brokeLimits(report)
+                  ? failure(load, report, reasons)
+                  : trial(load, report, Outcome.INVALID, reasons));
       case INTERNAL_ERROR,
           USAGE,
           NO_QUORUM,
@@ -101,6 +105,11 @@ public record TrialEvaluator(Plan plan, Journey journey) {
           SMOKE_BROKEN ->
           Optional.empty();
     };
+  }
+
+  /** A load at which the test itself breaks a limit is an upper bound too. */
+  private static boolean brokeLimits(RunReport report) {
+    return report.verdict() == Verdict.FAILED || Symptoms.of(report).blamesTest();
   }
 
   /** A trial that was mostly frozen is no upper bound, unless it had errors or wrong data. */
@@ -168,9 +177,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
 
   /** Tells whether a run failed only because there was nothing to judge. */
   public boolean lacksData(RunReport report) {
-    return report.verdict() == Verdict.FAILED
-        && hasCoped(report)
-        && failures(report).findAny().isEmpty();
+    return brokeLimits(report) && hasCoped(report) && failures(report).findAny().isEmpty();
   }
 
   /**
@@ -179,7 +186,7 @@ public record TrialEvaluator(Plan plan, Journey journey) {
    */
   private boolean hasCoped(RunReport report) {
     boolean isUnfinished =
-        report.verdict() == Verdict.FAILED
+        brokeLimits(report)
             && report.faults(Fault.LoadNotGenerated.class).isEmpty()
             && report.faults(Fault.WorkloadAbandoned.class).isEmpty()
             && failures(report).allMatch(Inspection::isTotal);

@@ -77,6 +77,7 @@ class SearchGalleryTest {
   /** How long "book" takes at a load. It meets its limit up to 26 users. */
   private DoubleFunction<Long> bookMillis = users -> (long) (0.73 * users * users);
 
+  private double cutOffFrom = Double.POSITIVE_INFINITY;
   private double failsFrom = Double.POSITIVE_INFINITY;
   private double freezesFrom = Double.POSITIVE_INFINITY;
   private UnaryOperator<RunReport> probes = report -> report;
@@ -134,6 +135,20 @@ class SearchGalleryTest {
 
     probes = report -> report.verdict() == Verdict.PASSED ? with(report, busy) : report;
     assertThat(TextSummary.of(find()).brief()).contains("Next").doesNotContain("Stop other");
+  }
+
+  @Test
+  void doesNotBlameTheServiceForALoadAtWhichTheTestIsAtFault() throws Exception {
+    bookMillis = _ -> 50L;
+
+    cutOffFrom = 30;
+    FinishedSearch limited = find();
+    cutOffFrom = 0;
+    FinishedSearch withoutLoad = find();
+
+    Gallery.assertIs("search-limited-by-test", TextSummary.of(limited));
+    assertThat(withoutLoad.search().outcome()).isEqualTo(SearchOutcome.LIMITED_BY_ORCA);
+    assertThat(TextSummary.of(withoutLoad).brief()).contains("no load could be judged", "grace");
   }
 
   @Test
@@ -273,6 +288,7 @@ class SearchGalleryTest {
         CapacitySearchResultBuilder.builder(
                 Capacities.result(search, search.conclude(List.of(), trials)))
             .plan("tickets")
+            .outcome(runs.outcome(search.ending(trials)))
             .planned(evaluator.planned())
             .hold(HOLD)
             .build();
@@ -294,7 +310,7 @@ class SearchGalleryTest {
                 run.sleep(millis);
                 it.require("a seat is free", load < failsFrom || run.millis() < 8_000);
               });
-          it.pause(ofSeconds(2));
+          it.pause(ofSeconds(load < cutOffFrom ? 2 : 200));
         };
     Plan whole = plan(planned, buy);
     LoadProfile steady =

@@ -16,7 +16,7 @@ class ChartedLimitTest {
   @ParameterizedTest
   @CsvSource({
     "p99.9, p99.9",
-    "max(each request), max",
+    "p95(each request), p95",
     "mean(iterations), mean",
     "p95(step pay), p95",
     "p50(scenario buy), p50"
@@ -25,6 +25,11 @@ class ChartedLimitTest {
     ChartedLimit limit = ChartedLimit.of(result(metric + " < 1 s")).orElseThrow();
 
     assertThat(limit.statistic()).hasToString(statistic);
+  }
+
+  @Test
+  void chartsNoMaximumSinceThatCoversFailuresToo() {
+    assertThat(ChartedLimit.of(result("max < 1 s"))).isEmpty();
   }
 
   @Test

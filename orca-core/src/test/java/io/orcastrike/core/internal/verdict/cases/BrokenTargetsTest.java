@@ -155,7 +155,7 @@ class BrokenTargetsTest extends Cases {
               }
             });
 
-    assertFailsOrWarns(drones);
+    assertBlamesTest(drones, Kind.INTERRUPTED); // they might all have taken 15 s
   }
 
   @Case
@@ -209,7 +209,7 @@ class BrokenTargetsTest extends Cases {
             it -> call(it, "call", now() > 6 && now() < 16 ? (long) ((16 - now()) * 1000) : 50))
         .threshold(p99().below(ofMillis(500)));
 
-    assertFails(drones, Kind.STALLED_TIME);
+    assertFails(drones, Kind.LATENCY);
   }
 
   @Case
@@ -355,7 +355,7 @@ class BrokenTargetsTest extends Cases {
   }
 
   @Case
-  void failsWhenNoUserEndsAJourney(int drones) throws Exception {
+  void doesNotPassWhenNoUserEndsAJourney(int drones) throws Exception {
     plan.load("l", users(5).hold(ofSeconds(5)).grace(ofSeconds(2)))
         .scenario(
             "s",
@@ -367,7 +367,7 @@ class BrokenTargetsTest extends Cases {
               refuse(it, "pay", 2);
             });
 
-    assertFails(drones, Kind.INTERRUPTED);
+    assertBlamesTest(drones, Kind.INTERRUPTED);
   }
 
   @Case

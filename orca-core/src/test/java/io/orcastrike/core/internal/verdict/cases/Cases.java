@@ -63,6 +63,11 @@ abstract class Cases {
     return run.millis() / 1e3;
   }
 
+  /** Returns the milliseconds that are left of a freeze, which recurs from some second on. */
+  long frozen(double from, double length, int every) {
+    return now() < from ? 0 : Math.round(1e3 * Math.max(0, length - (now() - from) % every));
+  }
+
   void call(Iteration it, String step, long millis) throws Exception {
     call(it, step, millis, false);
   }
@@ -126,10 +131,18 @@ abstract class Cases {
     return report;
   }
 
+  /** Asserts that a threshold failed, but that the test is to blame. */
+  RunReport assertBlamesTest(int drones, Kind threshold) throws Exception {
+    RunReport report = assertVerdict(drones, Verdict.INCONCLUSIVE);
+    assertThat(failed(report)).extracting(ThresholdResult::kind).contains(threshold);
+    assertThat(report.loadAnswer().headline()).startsWith("the test of case ");
+    return report;
+  }
+
   void assertFailsOrWarns(int drones) throws Exception {
     assertThat(notices(assertVerdict(drones, Verdict.PASSED, Verdict.FAILED)))
         .extracting(ReportedFault::part)
-        .containsAnyOf(Part.LIMIT, Part.UNJUDGED, Part.DEFAULT_WARNING, Part.SERVICE_WARNING);
+        .containsAnyOf(Part.LIMIT, Part.UNJUDGED, Part.SERVICE_WARNING);
   }
 
   /** Returns the reasons and warnings, to look for names and figures in. */

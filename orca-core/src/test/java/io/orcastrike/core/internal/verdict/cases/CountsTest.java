@@ -22,7 +22,7 @@ class CountsTest extends Cases {
   void doesNotPassACounterWhoseNameIsMisspelled(String name) throws Exception {
     countTimeouts().threshold(counter(name).atMost(0));
 
-    assertThat(assertVerdict(1, Verdict.FAILED).loadAnswer().toString())
+    assertThat(assertVerdict(1, Verdict.INCONCLUSIVE).loadAnswer().toString())
         .contains("counter \"%s\" was not recorded (counters: \"time outs\"".formatted(name));
   }
 
@@ -30,7 +30,7 @@ class CountsTest extends Cases {
   void doesNotPassACountOfAStepWhoseNameIsMisspelled() throws Exception {
     countTimeouts().threshold(count().step("Retry").atMost(0).from(ofSeconds(1)));
 
-    assertThat(assertVerdict(1, Verdict.FAILED).loadAnswer().toString())
+    assertThat(assertVerdict(1, Verdict.INCONCLUSIVE).loadAnswer().toString())
         .contains("step \"Retry\" was not recorded (steps: \"retry\"");
   }
 

@@ -11,6 +11,7 @@ import io.orcastrike.result.RunReport;
 import io.orcastrike.result.internal.wording.ReportedFault.Part;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** Tests how iterations are reported that are still running at the end of their grace period. */
 class CutOffTest extends Cases {
@@ -40,6 +41,21 @@ class CutOffTest extends Cases {
     assertThat(reasons(assertPasses(drones, Part.WARNING))).contains("were cut off");
   }
 
+  @Test
+  void failsAServiceThatLosesEveryJob() throws Exception {
+    plan.load("l", open(1, 5))
+        .scenario(
+            "s",
+            it -> {
+              call(it, "order export", 30);
+              for (int i = 0; i < 1_000; i++) {
+                it.pause(ofSeconds(30));
+              }
+            });
+
+    assertFails(1, Kind.INTERRUPTED);
+  }
+
   @Case
   void doesNotWarnOfArrivalsThatALimitAllowsToBeCutOff(int drones) throws Exception {
     plan.load("l", open(5, 60).grace(ofSeconds(1)))
@@ -61,7 +77,7 @@ class CutOffTest extends Cases {
               }
             });
 
-    RunReport report = assertFails(drones, Kind.INTERRUPTED);
+    RunReport report = assertBlamesTest(drones, Kind.INTERRUPTED);
 
     assertThat(report.measured().scenario("s").step("pay").succeeded()).isEqualTo(10);
     assertThat(reasons(report)).contains("cut off before they finished").doesNotContain("tested");

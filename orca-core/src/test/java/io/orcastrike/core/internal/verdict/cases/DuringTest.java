@@ -185,7 +185,7 @@ class DuringTest extends Cases {
     deploy(it -> call(it, now() < 5 ? "log in" : "pay", 10))
         .threshold(p95().step("log in").below(ofSeconds(1)).during("deploy"));
 
-    assertThat(during(assertVerdict(drones, Verdict.FAILED)).getFirst().explanation())
+    assertThat(during(assertVerdict(drones, Verdict.INCONCLUSIVE)).getFirst().explanation())
         .isEqualTo("nothing was measured for this metric");
   }
 }

@@ -53,7 +53,7 @@ class ExemptionsTest extends Cases {
   void doesNotPassALimitThatExemptsEveryStep(int drones) throws Exception {
     plan.load("visits", open(3, 5)).scenario("ask", it -> call(it, "chat", 10)).threshold(BUT_CHAT);
 
-    assertThat(assertVerdict(drones, Verdict.FAILED).loadAnswer().headline())
+    assertThat(assertVerdict(drones, Verdict.INCONCLUSIVE).loadAnswer().headline())
         .contains("p95 of each request except \"chat\"");
   }
 

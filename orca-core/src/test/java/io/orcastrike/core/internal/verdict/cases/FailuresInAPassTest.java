@@ -56,10 +56,10 @@ class FailuresInAPassTest extends Cases {
   }
 
   @Test
-  void namesThePeriodOfAnOutageThatFromExcuses() throws Exception {
+  void namesThePeriodOfAnOutageThatThePlanAllows() throws Exception {
     plan.load("l", open(10, 35).warmUp(ofSeconds(3)))
         .scenario("s", it -> call(it, "item", 10, now() < 1 || (now() >= 11 && now() < 21)))
-        .threshold(errorRate().below(0.01).from(ofSeconds(29)));
+        .threshold(errorRate().atMost(1).until(ofSeconds(22)));
 
     assertThat(headline())
         .isEqualTo(
@@ -68,10 +68,10 @@ class FailuresInAPassTest extends Cases {
   }
 
   @Test
-  void claimsNoRecoveryFromFailuresThatUntilExcuses() throws Exception {
+  void claimsNoRecoveryFromFailuresThatLastToTheEnd() throws Exception {
     plan.load("l", open(10, 30))
         .scenario("s", it -> call(it, "item", 10, now() >= 20))
-        .threshold(errorRate().below(0.01).until(ofSeconds(15)));
+        .threshold(errorRate().step("item").atMost(1).from(ofSeconds(20)));
 
     assertThat(headline()).endsWith("; 100 requests failed from 00:20 to 00:30");
   }
@@ -82,18 +82,18 @@ class FailuresInAPassTest extends Cases {
         .scenario("look", it -> call(it, "home", 10))
         .load("buyers", open(10, 20))
         .scenario("buy", it -> call(it, "order", 10, now() >= 15))
-        .threshold(errorRate().below(0.01).until(ofSeconds(10)));
+        .threshold(errorRate().step("order").atMost(1).from(ofSeconds(15)));
 
     assertThat(headline()).endsWith("; 50 requests failed from 00:15 to 00:20");
   }
 
   @Test
-  void namesASingleExcusedFailure() throws Exception {
+  void namesASingleFailureOutsideThePeriodOfALimit() throws Exception {
     plan.load("l", open(10, 30))
         .scenario("s", it -> call(it, "item", 10, it.number() == 55))
         .threshold(errorRate().eachRequest().below(0.01).from(ofSeconds(15)));
 
-    assertThat(headline()).endsWith("; 1 request failed from 00:05 to 00:06");
+    assertThat(headline(Part.UNJUDGED)).endsWith("but \"item\" failed 1 of 300 times");
   }
 
   @Test

@@ -154,7 +154,7 @@ class LeaksTest extends Cases {
   void cannotJudgeARunInWhichNobodySawTheirOwnMark(int drones) throws Exception {
     load(it -> read(it, false, false));
 
-    RunReport report = assertVerdict(drones, Verdict.FAILED);
+    RunReport report = assertVerdict(drones, Verdict.INCONCLUSIVE);
 
     assertThat(failed(report)).isEmpty();
     assertThat(report.loadAnswer().toString())

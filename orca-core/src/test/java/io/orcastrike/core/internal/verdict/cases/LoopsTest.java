@@ -21,17 +21,17 @@ class LoopsTest extends Cases {
   }
 
   @Case
-  void failsWhenNobodyEndedALap(int drones) throws Exception {
+  void doesNotPassWhenNobodyEndedALap(int drones) throws Exception {
     loopFor(6);
 
-    assertThat(reasons(assertFails(drones, Kind.INTERRUPTED))).doesNotContain("isActive");
+    assertThat(reasons(assertBlamesTest(drones, Kind.INTERRUPTED))).doesNotContain("isActive");
   }
 
   @Case
   void countsOnlyTheLastLapAsInterrupted(int drones) throws Exception {
     loopFor(50).threshold(Metric.interrupted().below(0.1));
 
-    assertThat(failed(assertFails(drones, Kind.INTERRUPTED)).getFirst().observed())
+    assertThat(failed(assertBlamesTest(drones, Kind.INTERRUPTED)).getFirst().observed())
         .hasValueCloseTo((50 - 40.2) / 50, within(0.005));
   }
 

@@ -12,13 +12,15 @@ import io.orcastrike.api.Threshold;
 import io.orcastrike.api.client.Phase;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.Verdict;
-import java.io.IOException;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Requests that wait for the test's own connections, because of the pool or of the service. */
 @Tag("slow")
@@ -28,13 +30,14 @@ class PoolWaitsTest extends Cases {
 
   private final Queue<Long> freeAt = new PriorityQueue<>();
   private long timeout = 60_000;
+  private boolean isTimeoutOfCall;
   private boolean hasPhases = true;
 
   @Case
   void blamesASmallPoolBeforeAHealthyService(int drones) throws Exception {
     load(2, HEALTHY).threshold(FAST);
 
-    assertThat(waits(drones, Verdict.FAILED))
+    assertThat(waits(drones, Verdict.INCONCLUSIVE))
         .singleElement()
         .satisfies(
             wait -> assertThat(wait.share()).isBetween(0.95, 1.0),
@@ -45,13 +48,46 @@ class PoolWaitsTest extends Cases {
   void blamesASmallPoolForASlowdown(int drones) throws Exception {
     load(2, HEALTHY);
 
-    assertThat(waits(drones, Verdict.FAILED)).hasSize(1);
+    assertThat(waits(drones, Verdict.INCONCLUSIVE)).hasSize(1);
+  }
+
+  /** The service freezes at 00:05. */
+  @ParameterizedTest
+  @CsvSource({
+    "2, 0, INCONCLUSIVE",
+    "2, 0.2, INCONCLUSIVE",
+    "2, 8, FAILED",
+    "5, 0, PASSED",
+    "5, 4, FAILED",
+    "5, 8, FAILED",
+    "5, 120, FAILED",
+    "50, 8, FAILED",
+    "50, 120, FAILED"
+  })
+  void blamesOnlyThePoolForTimeoutsOfAHealthyService(int pool, double freeze, Verdict verdict)
+      throws Exception {
+    timeout = 2_000;
+    load(pool, frozen(5_000, 5_000 + (long) (1_000 * freeze))).threshold(FEW_ERRORS);
+
+    assertThat(waits(1, verdict)).hasSize(verdict == Verdict.INCONCLUSIVE ? 1 : 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 0, INCONCLUSIVE", "5, 2.5, FAILED", "5, 120, FAILED", "50, 8, FAILED"})
+  void blamesOnlyThePoolIfItsWaitUsesUpTheTimeOfACall(int pool, double freeze, Verdict verdict)
+      throws Exception {
+    isTimeoutOfCall = true;
+
+    blamesOnlyThePoolForTimeoutsOfAHealthyService(pool, freeze, verdict);
   }
 
   @Case
-  void blamesASmallPoolInWhichRequestsTimeOut(int drones) throws Exception {
-    timeout = 2_000;
-    load(2, HEALTHY).threshold(FAST);
+  void failsASlowJobBesideASmallPool(int drones) throws Exception {
+    load(2, HEALTHY)
+        .load("clerks", open(1, 10))
+        .scenario("export", it -> call(it, "export", 3_000))
+        .threshold(p95().scenario("buy").below(ofMillis(500)))
+        .threshold(p95().scenario("export").iterations().below(ofSeconds(1)));
 
     assertThat(waits(drones, Verdict.FAILED)).hasSize(1);
   }
@@ -70,7 +106,7 @@ class PoolWaitsTest extends Cases {
     plan.load("shoppers", open(80, 20)).scenario("buy", it -> get(it, 1, _ -> 15));
     plan.threshold(FAST);
 
-    assertThat(waits(drones, Verdict.FAILED)).hasSize(1);
+    assertThat(waits(drones, Verdict.INCONCLUSIVE)).hasSize(1);
   }
 
   @Case
@@ -196,7 +232,7 @@ class PoolWaitsTest extends Cases {
     synchronized (freeAt) {
       long now = run.millis();
       wait = Math.clamp(freeAt.size() < connections ? 0 : freeAt.element() - now, 0, timeout);
-      answer = service.applyAsLong(now + wait);
+      answer = Math.min(service.applyAsLong(now + wait), isTimeoutOfCall ? timeout - wait : 30_000);
       if (wait < timeout) {
         freeAt.add(now + wait + answer);
         if (freeAt.size() > connections) {
@@ -210,9 +246,12 @@ class PoolWaitsTest extends Cases {
           run.sleep(wait);
           it.recordPhase("get", Phase.POOL_WAIT.label(), ofMillis(wait));
           if (wait == timeout) {
-            throw new IOException("no free connection");
+            throw new TimeoutException("no free connection");
           }
           run.sleep(answer);
+          if (answer == 30_000 || (isTimeoutOfCall && wait + answer == timeout)) {
+            throw new TimeoutException("no answer");
+          }
           if (hasPhases) {
             it.recordPhase("get", Phase.FIRST_BYTE.label(), ofMillis(answer));
           }

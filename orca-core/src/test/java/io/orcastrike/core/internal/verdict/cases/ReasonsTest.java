@@ -134,7 +134,7 @@ class ReasonsTest extends Cases {
             })
         .threshold(Metric.lostConnections().below(0.5));
 
-    assertThat(reasons(assertPasses(drones, Part.DEFAULT_WARNING))).contains("chat", "alerts");
+    assertThat(reasons(assertPasses(drones, Part.SERVICE_WARNING))).contains("chat", "alerts");
   }
 
   @Case

@@ -4,7 +4,7 @@ import static io.orcastrike.api.LoadProfile.users;
 import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.failedTime;
 import static io.orcastrike.api.Metric.p95;
-import static io.orcastrike.api.Metric.stalledTime;
+import static io.orcastrike.api.Metric.recovery;
 import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -184,6 +185,18 @@ class StoriesTest extends Cases {
             Kind.ERROR_RATE),
         fails("a quarter of pay", quarter, Kind.ERROR_RATE),
         fails(
+            "a quarter of pay, a safety stop",
+            quarter.and(errorRate().below(0.5).over(ofSeconds(10)).abort()),
+            Kind.ERROR_RATE),
+        fails(
+            "pay dies after its until",
+            payDies.and(errorRate().step("pay").atMost(1).until(ofSeconds(93))),
+            Kind.ERROR_RATE),
+        fails(
+            "users collapse, from",
+            new Story(USERS, it -> Answer.SLOW.when(it.second > 100), P95.from(ofSeconds(10))),
+            Kind.SLOWDOWN),
+        fails(
             "a quarter of pay, strict limit on home",
             quarter.and(errorRate().step("home").below(0.01)),
             Kind.ERROR_RATE),
@@ -223,31 +236,33 @@ class StoriesTest extends Cases {
         .allMatch(it -> it.origin() == ThresholdResult.Origin.DEFAULT);
   }
 
-  static Stream<Named<Story>> outagesThatThePlanLeavesOut() {
-    Threshold after = ERRORS.from(ofSeconds(65));
-    Threshold quickAfter = P95.from(ofSeconds(65)).over(ofSeconds(10));
+  static Stream<Named<Story>> outages() {
     return Stream.of(Answer.ERROR, Answer.TIMEOUT, Answer.SLOW, Answer.WRONG)
         .flatMap(
             bad ->
                 Stream.of(
                     Named.of(
-                        "spike with " + bad,
-                        new Story(SPIKE, it -> bad.when(it.between(40, 52)), quickAfter, after)),
-                    Named.of(
-                        "stress with " + bad,
-                        new Story(
-                            BRIEF,
-                            it -> bad.when(it.second > 45),
-                            P95.until(ofSeconds(40)),
-                            ERRORS.until(ofSeconds(40)))),
+                        "spike with " + bad, new Story(SPIKE, it -> bad.when(it.between(40, 70)))),
                     Named.of(
                         "failover with " + bad,
-                        new Story(
-                            BRIEF,
-                            it -> bad.when(it.between(22, 54)),
-                            quickAfter,
-                            ERRORS.until(ofSeconds(20)),
-                            after))));
+                        new Story(BRIEF, it -> bad.when(it.between(40, 80))))));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("outages")
+  void failsAnOutageThatOnlyThePeriodsOfThresholdsLeaveOut(Story story) throws Exception {
+    write(story.and(P95.from(ofSeconds(85)).over(ofSeconds(10))).and(ERRORS.from(ofSeconds(85))));
+
+    assertVerdict(1, Verdict.FAILED);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("outages")
+  void passesAnOutageInAnExcusedPeriod(Story story) throws Exception {
+    write(story.and(P95).and(ERRORS).and(recovery("outage").below(ofSeconds(45))));
+    plan.disrupt("outage", ofSeconds(40), () -> {});
+
+    assertPasses(1);
   }
 
   static Stream<Named<Story>> faultsThatThePlanAllows() {
@@ -291,7 +306,7 @@ class StoriesTest extends Cases {
             new Story(
                 BRIEF,
                 it -> Answer.ERROR.when(it.isPay() && it.between(22, 54)),
-                errorRate().step("pay").below(0.01).from(ofSeconds(65)))),
+                errorRate().step("pay").atMost(1).from(ofSeconds(22)).until(ofSeconds(55)))),
         Named.of(
             "sold out",
             new Story(OPEN, it -> Answer.SOLD_OUT.when(it.isPay() && it.second > 60), half)),
@@ -334,7 +349,7 @@ class StoriesTest extends Cases {
   }
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource({"outagesThatThePlanLeavesOut", "faultsThatThePlanAllows"})
+  @MethodSource("faultsThatThePlanAllows")
   void passesWithoutAWarning(Story story) throws Exception {
     write(story);
 
@@ -348,30 +363,13 @@ class StoriesTest extends Cases {
     assertFails(1, Kind.ERROR_RATE);
   }
 
-  static Stream<Named<Story>> faultsThatThePlanDoesNotMean() {
-    return Stream.of(
-        Named.of(
-            "a safety stop",
-            new Story(
-                OPEN,
-                it -> Answer.ERROR.when(it.isPay() && it.n % 4 == 0),
-                errorRate().below(0.5).over(ofSeconds(10)).abort())),
-        Named.of(
-            "most of pay fails",
-            new Story(
-                OPEN, it -> Answer.ERROR.when(it.isPay() && it.n % 5 > 0), errorRate().below(0.5))),
-        Named.of(
-            "users collapse after from",
-            new Story(USERS, it -> Answer.SLOW.when(it.second > 100), P95.from(ofSeconds(10)))
-                .and(stalledTime("load").atMost(1))));
-  }
+  @Test
+  void warnsIfMostCallsOfARequestFailWithinALimitOnAll() throws Exception {
+    write(
+        new Story(
+            OPEN, it -> Answer.ERROR.when(it.isPay() && it.n % 5 > 0), errorRate().below(0.5)));
 
-  @ParameterizedTest(name = "{0}")
-  @MethodSource("faultsThatThePlanDoesNotMean")
-  void warnsOfTheReplacedDefault(Story story) throws Exception {
-    write(story);
-
-    assertPasses(1, Part.DEFAULT_WARNING);
+    assertPasses(1, Part.UNJUDGED);
   }
 
   @Test
@@ -453,6 +451,37 @@ class StoriesTest extends Cases {
     assertFails(1, Kind.SLOWDOWN);
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, PASSED", "false, FAILED"})
+  void letsALimitOnAGroupAllowOnlyTheErrorsInsideIt(boolean areInside, Verdict verdict)
+      throws Exception {
+    plan.load("load", open(10, 20))
+        .scenario(
+            "buy",
+            it -> {
+              boolean fails = it.number() % 7 == 0;
+              it.step("optional", () -> call(it, "item", 20, fails && areInside));
+              call(it, "item", 20, fails);
+            })
+        .threshold(errorRate().step("optional").atMost(0.5));
+
+    assertVerdict(1, verdict);
+  }
+
+  @Test
+  void namesTheSlowdownOfOneStepBesideTheFailedLimitOfAnother() throws Exception {
+    plan.load("load", OPEN)
+        .scenario(
+            "buy",
+            it -> {
+              call(it, "home", 600);
+              call(it, "pay", now() > 40 ? 3_000 : 50);
+            })
+        .threshold(p95().step("home").below(ofMillis(500)));
+
+    assertThat(failed(assertFails(1, Kind.LATENCY))).anyMatch(it -> it.kind() == Kind.SLOWDOWN);
+  }
+
   @Test
   void warnsOfAStallThatOnlyALimitOnTimeLeavesOut() throws Exception {
     write(
@@ -499,7 +528,9 @@ class StoriesTest extends Cases {
                 visit(it, story, calls);
               }
             });
-    story.limits.forEach(plan::threshold);
+    for (Threshold limit : story.limits) { // so that only a default can notice waiting users
+      plan.threshold(limit.metric().kind() == Kind.LATENCY ? limit.byCount() : limit);
+    }
   }
 
   private void visit(Iteration it, Story story, Map<String, AtomicLong> calls) throws Exception {

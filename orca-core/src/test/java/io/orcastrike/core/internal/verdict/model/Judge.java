@@ -3,7 +3,6 @@ package io.orcastrike.core.internal.verdict.model;
 import static io.orcastrike.core.ReportFaults.notices;
 
 import io.orcastrike.core.internal.verdict.model.Truth.Grade;
-import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.result.Verdict;
 import io.orcastrike.result.internal.wording.ReportedFault;
@@ -83,21 +82,21 @@ public final class Judge {
       worst = run.hasFault() ? Collections.max(List.of(worst, idle.grade())) : idle.grade();
     }
     List<Part> kinds = notices(report).stream().map(ReportedFault::part).toList();
-    boolean isWarned =
-        notices(report).stream().anyMatch(each -> each.fault() instanceof Fault.DefaultExceeded);
-    boolean isClear = (best == Grade.FAILED) == (worst == Grade.FAILED);
-    Grade passed = isWarned ? Grade.WARNING : Grade.PASSED;
+    boolean isWarned = kinds.contains(Part.UNJUDGED);
+    boolean mayNotPass = worst.compareTo(Grade.UNPROVEN) >= 0;
+    boolean isClear = (best.compareTo(Grade.UNPROVEN) >= 0) == mayNotPass;
     boolean isRight =
         switch (report.verdict()) {
-          case PASSED -> passed.compareTo(best) >= 0 && passed.compareTo(worst) <= 0;
-          case FAILED -> worst == Grade.FAILED;
+          case PASSED -> best == Grade.PASSED || (best == Grade.WARNING && isWarned);
+          case FAILED -> mayNotPass;
+          case INCONCLUSIVE ->
+              best != Grade.FAILED && (harsh.broken().containsValue(Grade.UNPROVEN));
           case INVALID -> run.isDisturbed() || !isClear;
           default -> false;
         };
     String notices =
         notices(report).stream().map(ReportedFault::toString).collect(Collectors.joining("\n"));
-    boolean isNoticed =
-        isWarned || kinds.contains(Part.SERVICE_WARNING) || kinds.contains(Part.UNJUDGED);
+    boolean isNoticed = isWarned || kinds.contains(Part.SERVICE_WARNING);
     boolean hasPassed = report.verdict() == Verdict.PASSED;
     Optional<String> problem;
     if (!isRight) {

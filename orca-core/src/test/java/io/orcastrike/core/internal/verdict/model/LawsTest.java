@@ -147,7 +147,7 @@ class LawsTest {
     for (long seed = 0; seed < SEEDS; seed++) {
       ModelRun run = ModelRun.of(seed);
       Fault outage = outage(new SplittableRandom(seed).split(), run.design());
-      if (!run.hasPeriod() && isChosen.test(run) && hasFailed.test(run.reportWith(outage))) {
+      if (isChosen.test(run) && hasFailed.test(run.reportWith(outage))) {
         checked++;
         assertThat(variant.apply(run, outage).verdict())
             .as("%s instead of the fault of %s", outage, run)

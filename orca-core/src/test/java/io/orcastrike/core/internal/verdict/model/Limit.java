@@ -62,7 +62,6 @@ record Limit(
 
   /** The time between two instants of a run. */
   record Period(double from, double until) {
-    static final Period WHOLE = new Period(0, Double.POSITIVE_INFINITY);
 
     boolean contains(Call call) {
       return call.end() >= from && call.end() < until;
@@ -145,16 +144,6 @@ record Limit(
     return step.isEmpty();
   }
 
-  /** Tells whether a limit on errors allows some, or an outage of its step. */
-  boolean allowsErrors() {
-    return bound > 0.05 || (hasPeriod() && !namesNoStep());
-  }
-
-  /** Tells whether a limit on errors is too strict to replace a default. */
-  boolean isStrict() {
-    return bound <= 0.05 && !hasPeriod();
-  }
-
   private Limit with(double other) {
     return new Limit(figure, scope, load, scenario, step, from, until, window, other);
   }
@@ -182,8 +171,13 @@ record Limit(
         && switch (call.type()) {
           case REQUEST -> true;
           case GROUP -> step.equals(call.name()) || scope == Scope.ITERATIONS;
-          case UNTIMED, ITERATION -> scope == Scope.REQUESTS || scope == Scope.ITERATIONS;
+          case UNTIMED -> namesNoStep() ? scope != Scope.EACH_REQUEST : isPoll(call);
+          case ITERATION -> namesNoStep() && scope != Scope.EACH_REQUEST;
         };
+  }
+
+  private boolean isPoll(Call call) {
+    return call.step().kind() == Design.Kind.POLL && step.equals(call.step().group());
   }
 
   Threshold threshold() {

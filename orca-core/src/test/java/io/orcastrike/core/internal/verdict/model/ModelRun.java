@@ -96,10 +96,6 @@ public final class ModelRun {
     return design;
   }
 
-  boolean hasPeriod() {
-    return limits.stream().anyMatch(Limit::hasPeriod);
-  }
-
   private RunPlan plan(Threshold... added) {
     return design.plan(
         Stream.concat(limits.stream().map(Limit::threshold), Stream.of(added)).distinct().toList());

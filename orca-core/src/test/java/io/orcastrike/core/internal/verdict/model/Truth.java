@@ -7,16 +7,15 @@ import io.orcastrike.core.internal.verdict.model.Design.Load;
 import io.orcastrike.core.internal.verdict.model.History.Call;
 import io.orcastrike.core.internal.verdict.model.History.Harm;
 import io.orcastrike.core.internal.verdict.model.History.Result;
-import io.orcastrike.core.internal.verdict.model.History.Trip;
 import io.orcastrike.core.internal.verdict.model.History.Type;
 import io.orcastrike.core.internal.verdict.model.Limit.Figure;
-import io.orcastrike.core.internal.verdict.model.Limit.Period;
 import io.orcastrike.core.internal.verdict.model.Limit.Scope;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -49,6 +48,9 @@ final class Truth {
   enum Grade {
     PASSED,
     WARNING,
+
+    /** No pass, although the test may be to blame. */
+    UNPROVEN,
     FAILED
   }
 
@@ -108,7 +110,7 @@ final class Truth {
     return switch (limit.figure()) {
       case INTERRUPTED -> cutOff(limit.scenario());
       case DROPPED -> OptionalDouble.of(dropped(limit.load()));
-      case FAILED_TIME -> OptionalDouble.of(failedTime(limit.load(), Period.WHOLE));
+      case FAILED_TIME -> OptionalDouble.of(failedTime(limit.load()));
       case THROUGHPUT -> OptionalDouble.of(throughput(limit));
       case COUNT -> OptionalDouble.of(count(limit));
       default -> parts(limit).stream().flatMapToDouble(part -> value(limit, part).stream()).max();
@@ -136,17 +138,17 @@ final class Truth {
   }
 
   private List<Call> selected(Limit limit) {
-    return calls(
-        call ->
-            isRecorded(call)
-                && limit.period().contains(call)
-                && (limit.scenario().isEmpty() || isOf(limit.scenario(), call))
-                && switch (limit.scope()) {
-                  case REQUESTS -> call.isRequest();
-                  case STEP -> call.name().equals(limit.step());
-                  case EACH_REQUEST -> call.type() == Type.REQUEST;
-                  case ITERATIONS -> call.type() == Type.ITERATION;
-                });
+    return calls(call -> isRecorded(call) && limit.period().contains(call) && selects(limit, call));
+  }
+
+  private static boolean selects(Limit limit, Call call) {
+    return (limit.scenario().isEmpty() || isOf(limit.scenario(), call))
+        && switch (limit.scope()) {
+          case REQUESTS -> call.isRequest();
+          case STEP -> call.name().equals(limit.step());
+          case EACH_REQUEST -> call.type() == Type.REQUEST;
+          case ITERATIONS -> call.type() == Type.ITERATION;
+        };
   }
 
   private double throughput(Limit limit) {
@@ -217,8 +219,7 @@ final class Truth {
                           && load.overlap(Math.max(from, call.begin()), next.end()) >= limit);
           if (waiting.size() >= MIN_CASES
               && before.size() >= CLEAR_CASES
-              && before.stream().allMatch(call -> call.took() < limit / 10)
-              && !isLeftOut(waiting.getFirst().trip(), from + 2, next.end() - 2)) {
+              && before.stream().allMatch(call -> call.took() < limit / 10)) {
             return true;
           }
         }
@@ -226,17 +227,6 @@ final class Truth {
       lastEnd = next.result() == Result.CUT_OFF ? lastEnd : next.end();
     }
     return false;
-  }
-
-  /** Tells whether a scenario has limits on errors, and they and those on time leave out a time. */
-  private boolean isLeftOut(Trip trip, double from, double to) {
-    List<Limit> own =
-        limits.stream()
-            .filter(it -> it.figure() == Figure.ERROR_RATE || it.figure().isTime())
-            .filter(it -> it.covers(trip.journey()))
-            .toList();
-    return own.stream().anyMatch(it -> it.figure() == Figure.ERROR_RATE)
-        && own.stream().allMatch(it -> it.period().overlap(trip.load(), from, to) == 0);
   }
 
   /** Returns the share of a scenario's arrivals, or of its users' time, that was cut off. */
@@ -265,27 +255,27 @@ final class Truth {
     return drops(load) / Math.max(1.0, drops(load) + started.size());
   }
 
-  private double failedTime(Load load, Period period) {
+  private double failedTime(Load load) {
     double paused =
         history.pauses().stream()
             .filter(pause -> pause.trip().load() == load && pause.isAfterFailure())
-            .mapToDouble(pause -> period.overlap(load, pause.from(), pause.to()))
+            .mapToDouble(pause -> load.overlap(pause.from(), pause.to()))
             .sum();
-    return (secondsOf(failures(load), period) + paused) / userSeconds(load, period);
+    return (secondsOf(failures(load)) + paused) / userSeconds(load);
   }
 
   private List<Call> failures(Load load) {
     return only(of(load), call -> call.isRequest() && call.failed());
   }
 
-  private static double secondsOf(List<Call> calls, Period period) {
+  private static double secondsOf(List<Call> calls) {
     return calls.stream()
         .filter(call -> call.type() == Type.REQUEST)
-        .mapToDouble(call -> period.overlap(call.trip().load(), call.begin(), call.end()))
+        .mapToDouble(call -> call.trip().load().overlap(call.begin(), call.end()))
         .sum();
   }
 
-  private static double userSeconds(Load load, Period period) {
+  private static double userSeconds(Load load) {
     Users users = (Users) load.profile();
     double sum = 0;
     int second = load.start();
@@ -294,7 +284,7 @@ final class Truth {
       long length = stage.duration().toSeconds();
       for (int i = 0; i < length; i++, second++) {
         double active = from + (stage.target() - from) * (i + 0.5) / length;
-        sum += active * period.overlap(load, second, second + 1);
+        sum += active * load.overlap(second, second + 1);
       }
       from = stage.target();
     }
@@ -318,9 +308,18 @@ final class Truth {
     }
 
     Ruling ruling() {
-      limits.forEach(limit -> rule(limit.toString(), breaks(limit)));
+      for (Limit limit : limits) {
+        boolean mayBeTest =
+            value(limit).isEmpty()
+                || limit.figure() == Figure.INTERRUPTED
+                || limit.figure() == Figure.THROUGHPUT;
+        rule(limit.toString(), breaks(limit), mayBeTest ? Grade.UNPROVEN : Grade.FAILED);
+      }
       boolean breaksALimit = !broken.isEmpty();
-      rule("nothing measured", calls(call -> call.isRequest() && isCounted(call)).isEmpty());
+      rule(
+          "nothing measured",
+          calls(call -> call.isRequest() && isCounted(call)).isEmpty(),
+          Grade.UNPROVEN);
       for (Load load : design.loads()) {
         judge(load);
         load.journeys().forEach(journey -> judge(load, journey));
@@ -329,7 +328,11 @@ final class Truth {
     }
 
     private void rule(String name, boolean isBroken) {
-      rule(name, isBroken ? Grade.FAILED : Grade.PASSED);
+      rule(name, isBroken, Grade.FAILED);
+    }
+
+    private void rule(String name, boolean isBroken, Grade grade) {
+      rule(name, isBroken ? grade : Grade.PASSED);
     }
 
     private void rule(String name, Grade grade) {
@@ -342,6 +345,8 @@ final class Truth {
       OptionalDouble value = value(limit);
       return value.isEmpty()
           || exceeds(limit, value.getAsDouble())
+          || (limit.figure().isTime()
+              && design.loads().stream().anyMatch(load -> keptUsersWaiting(limit, load)))
           || (limit.window() > 0
               && !limit.figure().isMinimum()
               && parts(limit).stream().anyMatch(part -> breaksAWindow(limit, part)));
@@ -391,33 +396,17 @@ final class Truth {
         rule(load.name() + " dropped", isJudged && dropped(load) > 0.01 * slack);
         return;
       }
-      rule(
-          load.name() + " stalled",
-          stalledSeconds(load) > Math.max(5, 0.1 * load.seconds()) * slack);
       List<Call> failed = failures(load);
+      List<Call> rest = only(failed, call -> !isLifted(call));
       if (!hasLimit(Figure.FAILED_TIME, load)
-          && only(failed, call -> isHarsh || !call.isWarmUp()).size() >= min) {
-        List<Call> rest = only(failed, call -> !isCovered(call, Limit::allowsErrors));
-        List<Period> periods = new ArrayList<>(judgedTimes(of(load), Limit::namesNoStep));
-        periods.addAll(
-            isHarsh
-                ? judgedTimes(of(load), Limit::hasPeriod).stream()
-                    .filter(it -> !it.equals(Period.WHOLE))
-                    .toList()
-                : List.of());
+          && only(rest, call -> isHarsh || !call.isWarmUp()).size() >= min
+          && failedTime(load) > 0.2 * slack) {
         // Orca estimates which of the pauses followed the failures that the plan allows.
-        boolean isUnclear =
-            failed.stream().anyMatch(call -> !isCovered(call, it -> it.bound() > 0.05));
-        for (Period period : periods) {
-          double limit = 0.2 * slack;
-          if (failedTime(load, period) > limit) {
-            boolean stillFails =
-                rest.size() == failed.size()
-                    || (isHarsh && isUnclear)
-                    || secondsOf(rest, period) > limit * userSeconds(load, period);
-            rule(load.name() + " failedTime", stillFails ? Grade.FAILED : mayWarn(of(load)));
-          }
-        }
+        rule(
+            load.name() + " failedTime",
+            isHarsh
+                || rest.size() == failed.size()
+                || secondsOf(rest) > 0.2 * slack * userSeconds(load));
       }
       if (hasHung(load)) {
         // It is not clear which of the steps that the users wait for must be excused.
@@ -428,49 +417,53 @@ final class Truth {
       }
     }
 
-    /** Adds up the silences in which three requests waited beyond a limit, and unusually long. */
-    private double stalledSeconds(Load load) {
-      List<Call> requests = only(of(load), call -> call.type() == Type.REQUEST && isRecorded(call));
-      double sum = 0;
-      for (int i = 1; i < requests.size(); i++) { // in the order of their ends
-        double from = requests.get(i - 1).end();
-        double to = requests.get(i).end();
-        double longest = to - from - blur / 2; // Orca may be wrong by a second
-        if (longest >= 2) {
-          sum +=
-              requests.stream()
-                  .filter(call -> call.end() >= to && call.end() <= to + (isHarsh ? 2 : 1))
-                  .map(call -> waited(call, Math.min(call.took(), longest), from, to, requests))
-                  .sorted(Comparator.reverseOrder())
-                  .skip(MIN_CASES - 1)
-                  .findFirst()
-                  .orElse(0.0);
-        }
-      }
-      return sum;
+    /** Tells whether a workload's users waited for a limit's requests in too many seconds. */
+    private boolean keptUsersWaiting(Limit limit, Load load) {
+      List<Call> all =
+          only(
+              of(load),
+              call -> call.type() == Type.REQUEST && isRecorded(call) && selects(limit, call));
+      boolean isOfEach = limit.scope() == Scope.EACH_REQUEST;
+      return load.hasUsers()
+          && Stream.concat(Stream.of(all), isOfEach ? byName(all).stream() : Stream.empty())
+              .anyMatch(calls -> keptUsersWaiting(limit, load, calls));
     }
 
-    /** Returns how much of a call's wait in a silence counts. */
-    private double waited(Call call, double wait, double from, double to, List<Call> requests) {
-      List<Call> usual =
-          only(
-              requests,
-              it -> it.name().equals(call.name()) && it.succeeded() && it.end() <= to + 2);
-      int fast = only(usual, it -> 10 * it.took() * slack < wait).size();
-      boolean isWarm = !usual.isEmpty() && usual.getFirst().end() <= from;
-      boolean isUnusual = isHarsh ? fast > 0 : fast > 0.2 * usual.size();
-      if (wait < 2 * slack || !isWarm || !isUnusual || !(isHarsh || call.succeeded())) {
-        return 0;
+    /** Orca places the start of a request only to within half a second. */
+    private boolean keptUsersWaiting(Limit limit, Load load, List<Call> calls) {
+      Map<String, Double> warmSince = new HashMap<>();
+      only(calls, Call::succeeded).forEach(call -> warmSince.putIfAbsent(call.name(), call.end()));
+      int[] slow = new int[(int) load.end()];
+      int[] fast = new int[slow.length];
+      for (Call call : calls) {
+        boolean isSlow =
+            !call.isWarmUp() && limit.period().contains(call) && exceeds(limit, call.took());
+        double begin = Math.min(call.end(), call.begin() + (isSlow ? blur : -blur) / 4);
+        for (int at = (int) begin; at <= call.end() && at < slow.length; at++) {
+          boolean isWarm = at + 1 > warmSince.getOrDefault(call.name(), load.end());
+          (isSlow && isWarm ? slow : fast)[at]++;
+        }
       }
-      double edge = blur / 4;
-      Predicate<Limit> isOwn =
-          it -> it.figure().isTime() && it.covers(call) && it.step().equals(call.name());
-      return limits.stream()
-          .filter(it -> it.figure().isTime() && it.covers(call) && exceeds(it, wait))
-          .filter(it -> !hasLimit(isOwn) || isOwn.test(it))
-          .mapToDouble(it -> it.period().overlap(call.trip().load(), to - wait + edge, to - edge))
-          .max()
-          .orElse(0);
+      boolean mayBeRare =
+          limit.scope() == Scope.REQUESTS
+              && byName(calls).stream().anyMatch(its -> its.size() < 0.06 * calls.size());
+      double sum = 0;
+      double inWindow = 0;
+      for (int at = (int) load.warmUpEnd(), length = 0; at <= slow.length; at++) {
+        if (at < slow.length
+            && slow[at] >= MIN_CASES
+            && slow[at] > fast[at] * (limit.figure() == Figure.MEAN ? 3 : 1)) {
+          length++;
+        } else {
+          double counted = Math.max(0, length - limit.bound());
+          sum += counted;
+          inWindow = isHarsh ? sum : Math.max(inWindow, counted);
+          length = 0;
+        }
+      }
+      double allowed = 0.05 * limit.period().overlap(load, 0, load.end());
+      return (isHarsh || !mayBeRare)
+          && (sum > Math.max(2, allowed) || (limit.window() > 0 && inWindow > 2));
     }
 
     /**
@@ -537,8 +530,13 @@ final class Truth {
     }
 
     private boolean mayHang(List<Call> calls, double since) {
-      return allowsAll(calls.getFirst(), it -> it.step().equals(calls.getFirst().name()))
-          || judgedTimes(calls, _ -> true).stream().allMatch(it -> it.until() < since + 5 + blur);
+      Call first = calls.getFirst();
+      return errorLimits(first)
+          .filter(it -> it.bound() == 1 && it.step().equals(first.name()))
+          .anyMatch(
+              it ->
+                  it.from() < since + 5 + blur
+                      && it.period().until() > first.trip().load().end() - 5 - blur);
     }
 
     private void judge(Load load, Journey journey) {
@@ -547,18 +545,14 @@ final class Truth {
       int min = minCases(all);
       List<Call> counted = only(all, Truth::isCounted);
       List<Call> iterations = only(counted, call -> call.type() == Type.ITERATION);
+      Predicate<Limit> namesIt = it -> it.namesNoStep() && it.scenario().equals(name);
       rule(
           name + " never succeeded",
-          onlyFail(iterations, min)
-              && !allowsAll(
-                  iterations.getFirst(), it -> it.namesNoStep() && it.scenario().equals(name)));
-      for (Period period : judgedTimes(all, Limit::namesNoStep)) {
-        List<Call> calls = only(counted, period::contains);
-        rule(name + " errors", errorsOfScenario(calls, min));
-        for (List<Call> checks : byName(only(only(all, Call::isChecked), period::contains))) {
-          int wrong = only(checks, call -> call.harm() == Harm.WRONG).size();
-          rule(checks.getFirst().name() + " check", isOver(0.05, wrong, checks.size(), min));
-        }
+          onlyFail(only(iterations, call -> !mayAlwaysFail(call, namesIt)), min));
+      rule(name + " errors", failsOnErrors(counted, min));
+      for (List<Call> checks : byName(only(all, Call::isChecked))) {
+        int wrong = only(checks, call -> call.harm() == Harm.WRONG).size();
+        rule(checks.getFirst().name() + " check", isOver(0.05, wrong, checks.size(), min));
       }
       List<Call> requests = only(all, call -> call.type() == Type.REQUEST);
       // Whether a rare request or its whole scenario failed for good is not always clear.
@@ -576,72 +570,37 @@ final class Truth {
       if (cut >= min && !hasLimit(it -> it.figure() == Figure.INTERRUPTED && it.covers(journey))) {
         double ofArrivals = load.profile().bounds().grace().isPresent() ? 0.5 : 0.05;
         double limit = load.hasUsers() ? 0.75 : ofArrivals;
-        rule(name + " cut off", cutOff(name).orElse(0) > limit * slack);
+        rule(name + " cut off", cutOff(name).orElse(0) > limit * slack, Grade.UNPROVEN);
       }
     }
 
-    private Grade errorsOfScenario(List<Call> calls, int min) {
-      List<Call> iterations = only(calls, call -> call.type() == Type.ITERATION);
-      List<Call> requests = only(calls, Call::isRequest);
-      List<Call> rest =
-          only(
-              requests,
-              call ->
-                  !isCovered(
-                      call, it -> it.allowsErrors() || (it.namesNoStep() && !it.isStrict())));
-      int failed = only(rest, Call::failed).size();
-      boolean isWhole = rest.size() == requests.size();
-      boolean ofIterations = fail(iterations, 0.05, min);
-      boolean ofRequests = fail(requests, 0.05, min);
-      if ((ofIterations && (isWhole || isOver(0.05, failed, iterations.size(), min)))
-          || (ofRequests && isOver(0.05, failed, Math.max(iterations.size(), rest.size()), min))) {
-        return Grade.FAILED;
-      }
-      if (ofIterations && isHarsh) {
-        return Grade.WARNING;
-      }
-      return ofIterations || ofRequests ? mayWarn(calls) : Grade.PASSED;
+    private boolean failsOnErrors(List<Call> calls, int min) {
+      List<Call> iterations = only(calls, call -> call.type() == Type.ITERATION && !isLifted(call));
+      List<Call> requests = only(calls, call -> call.isRequest() && !isLifted(call));
+      int failed = only(requests, Call::failed).size();
+      boolean liftsNone = calls.stream().noneMatch(Truth.this::isLifted);
+      int most =
+          Math.min(liftsNone ? Integer.MAX_VALUE : failed, only(iterations, Call::failed).size());
+      int total =
+          liftsNone || isHarsh ? requests.size() : Math.max(requests.size(), iterations.size());
+      return isOver(0.05, failed, total, min) || isOver(0.05, most, iterations.size(), min);
     }
 
     private void judgeRequest(Load load, List<Call> calls, int min) {
-      Call first = calls.getFirst();
-      String step = first.name();
+      String step = calls.getFirst().name();
       List<Call> counted = only(calls, Truth::isCounted);
       Predicate<Limit> namesIt = limit -> limit.step().equals(step);
-      rule(step + " never succeeded", onlyFail(counted, min) && !allowsAll(first, namesIt));
+      rule(
+          step + " never succeeded",
+          onlyFail(only(counted, call -> !mayAlwaysFail(call, namesIt)), min));
       rule(step + " hung", failsForGood(load, calls));
       rule(step + " expired", hasExpired(load, only(calls, Call::succeeded)));
-      boolean isReplaced =
-          isCovered(
-              first,
-              namesIt
-                  .or(it -> it.allowsErrors() || it.scope() == Scope.EACH_REQUEST)
-                  .and(it -> !it.isStrict()));
-      for (Period period : judgedTimes(calls, _ -> true)) {
-        List<Call> judged = only(counted, period::contains);
-        if (fail(judged, 0.3, min)) {
-          rule(step + " errors", isReplaced ? warning(judged) : Grade.FAILED);
-        }
-      }
-    }
+      rule(step + " errors", fail(only(counted, call -> !isLifted(call)), 0.1, min));
 
-    /** Grades a replaced default: it warns if a request failed more often than the plan chose. */
-    private Grade warning(List<Call> calls) {
+      // A pass names a request that failed more often than the plan chose.
       double chosen =
-          errorLimits(calls.getFirst())
-              .filter(Limit::allowsErrors)
-              .mapToDouble(limit -> Math.max(0.5, limit.bound()))
-              .max()
-              .orElse(0.05);
-      return chosen < 1 && fail(calls, chosen, 1) ? Grade.WARNING : Grade.PASSED;
-    }
-
-    /** Grades a replaced default on many requests, any of which may give the warning. */
-    private Grade mayWarn(List<Call> calls) {
-      boolean warns =
-          by(only(calls, call -> call.isRequest() && isCounted(call)), Call::name).stream()
-              .anyMatch(its -> warning(its) == Grade.WARNING);
-      return isHarsh && warns ? Grade.WARNING : Grade.PASSED;
+          errorLimits(calls.getFirst()).mapToDouble(Limit::bound).reduce(0.5, Math::max);
+      rule(step + " overlooked", chosen < 1 && fail(counted, chosen, MIN_CASES), Grade.WARNING);
     }
 
     private boolean fail(List<Call> calls, double share, int min) {
@@ -674,14 +633,12 @@ final class Truth {
               it ->
                   it.figure().isTime()
                       && it.covers(first.trip(), first.step())
-                      && (!isHarsh || it.namesNoStep()))) {
+                      && (!isHarsh || (it.namesNoStep() && !it.hasPeriod())))) {
         return Grade.PASSED;
       }
-      if (onTime.stream().anyMatch(limit -> !exceeds(limit, mean))) {
+      // It is not clear which part of a slowdown a limit with a period covers.
+      if (onTime.stream().anyMatch(it -> !exceeds(it, mean) && !(isHarsh && it.hasPeriod()))) {
         return Grade.PASSED;
-      }
-      if (onTime.stream().anyMatch(limit -> limit.hasPeriod() || limit.window() > 0)) {
-        return isHarsh ? Grade.WARNING : Grade.PASSED;
       }
       return Grade.FAILED;
     }
@@ -721,24 +678,13 @@ final class Truth {
     return limits.stream().filter(it -> it.figure() == Figure.ERROR_RATE && it.covers(call));
   }
 
-  private boolean isCovered(Call call, Predicate<Limit> which) {
-    return errorLimits(call).anyMatch(which);
+  private boolean isLifted(Call call) {
+    return errorLimits(call).anyMatch(it -> it.bound() > 0.05 && it.period().contains(call));
   }
 
-  private boolean allowsAll(Call call, Predicate<Limit> which) {
-    return isCovered(call, which.and(limit -> limit.bound() == 1 && !limit.hasPeriod()));
-  }
-
-  /** Returns the times in which the defaults on errors judge some calls. */
-  private List<Period> judgedTimes(List<Call> calls, Predicate<Limit> which) {
-    List<Period> periods =
-        calls.stream()
-            .flatMap(this::errorLimits)
-            .filter(which)
-            .map(Limit::period)
-            .distinct()
-            .toList();
-    return periods.isEmpty() ? List.of(Period.WHOLE) : periods;
+  private boolean mayAlwaysFail(Call call, Predicate<Limit> which) {
+    return errorLimits(call)
+        .anyMatch(which.and(it -> it.bound() == 1 && it.period().contains(call)));
   }
 
   private static double lastSuccess(List<Call> calls) {
