@@ -1,5 +1,5 @@
 import static io.orcastrike.api.LoadProfile.users;
-import static io.orcastrike.api.Metric.p95;
+import static io.orcastrike.api.Metric.*;
 import static java.time.Duration.*;
 
 import io.orcastrike.api.*;
@@ -14,6 +14,7 @@ public final class OrderTest implements LoadTest {
         .load("shoppers", users(100).hold(ofSeconds(30)))  // 100 people at once, for 30 seconds
         .scenario("order", this::order)                    // what each of them does, again and again
         .threshold(p95().eachRequest().below(ofMillis(500)))  // 95% of the requests must be this fast
+        .threshold(errorRate().below(0.01))
         .build();
   }
 

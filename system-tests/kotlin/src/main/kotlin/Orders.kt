@@ -17,6 +17,8 @@ class Orders : LoadTest {
       .target(target)
       .load("buyers", LoadProfile.iterations(10).users(2))
       .scenario("order", ::order)
+      .threshold(Metric.p95().eachRequest().below(Duration.ofSeconds(2)))
+      .threshold(Metric.errorRate().below(0.01))
       .build()
   }
 

@@ -1,6 +1,7 @@
 package com.example.shop;
 
 import static io.orcastrike.api.LoadProfile.arrivalRate;
+import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.p95;
 import static io.orcastrike.api.Rate.perSecond;
 import static java.time.Duration.ofMillis;
@@ -23,6 +24,7 @@ public class Browsing implements LoadTest {
         .load("visitors", arrivalRate(perSecond(100)).hold(ofSeconds(20)).warmUp(ofSeconds(10)))
         .scenario("browse", this::browse)
         .threshold(p95().eachRequest().below(ofMillis(500)).over(ofSeconds(10)))
+        .threshold(errorRate().below(0.01))
         .build();
   }
 
