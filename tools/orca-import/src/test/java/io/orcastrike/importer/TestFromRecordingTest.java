@@ -19,6 +19,20 @@ class TestFromRecordingTest {
   @TempDir Path folder;
 
   @Test
+  void limitsTimesAndErrors() throws Exception {
+    record("GET /\n200", "http://a");
+    String fromCurl = TestFromRecording.ofCurl("curl http://a/", "ATest").source();
+
+    assertThat(List.of(source(false), fromCurl))
+        .allSatisfy(
+            source ->
+                assertThat(source)
+                    .contains(
+                        ".threshold(p95().eachRequest().below(ofSeconds(1)))",
+                        ".threshold(errorRate().below(0.01))"));
+  }
+
+  @Test
   void doesNotCorrelateUnrelatedNumbers() throws Exception {
     record("POST /orders\n201 | $JSON | {\"id\": 1}\nGET /users/1?page=1&f={a}^\n200", "http://a");
 

@@ -35,11 +35,13 @@ public enum Symbol implements Expression.Name {
 
   // Static imports
   ARRIVAL_RATE("arrivalRate", "static io.orcastrike.api.LoadProfile.arrivalRate"),
+  ERROR_RATE("errorRate", "static io.orcastrike.api.Metric.errorRate"),
   ISO_8859_1("ISO_8859_1", "static java.nio.charset.StandardCharsets.ISO_8859_1"),
   JSON("json", "static io.orcastrike.http.HttpCheck.json"),
   NOT_REDIRECTED("notRedirected", "static io.orcastrike.http.HttpCheck.notRedirected"),
   OF_MILLIS("ofMillis", "static java.time.Duration.ofMillis"),
   OF_SECONDS("ofSeconds", "static java.time.Duration.ofSeconds"),
+  P95("p95", "static io.orcastrike.api.Metric.p95"),
   PAGE_LACKS("pageLacks", "static io.orcastrike.http.HttpCheck.pageLacks"),
   PER_SECOND("perSecond", "static io.orcastrike.api.Rate.perSecond"),
   REDIRECTED_TO("redirectedTo", "static io.orcastrike.http.HttpCheck.redirectedTo"),

@@ -42,6 +42,9 @@ public final class TestWriter {
   private static final long ARRIVALS_GRACE_SECONDS = 600;
   private static final int BROWSER_CONNECTIONS = 6;
 
+  /** The rule of thumb for a page. One recorded call of each request is too little to go by. */
+  private static final long TIME_LIMIT_SECONDS = 1;
+
   /** Each takes up to 30 of the 65,535 bytes that a method may have. */
   private static final int MAX_PARAMETERS = 1_000;
 
@@ -201,6 +204,8 @@ public final class TestWriter {
         .load("visitors", %s
             .hold(parameters.duration("duration", %s))%s)
         .scenario("visit", this::visit)%s
+        .threshold(%s.eachRequest().below(%s))
+        .threshold(%s.below(0.01))
         .build();
     """
         .formatted(
@@ -209,7 +214,10 @@ public final class TestWriter {
             printer.print(load),
             seconds(Math.max(MIN_SECONDS, twoVisits)),
             grace,
-            variables.row().isEmpty() ? "" : "\n    .feed(users)");
+            variables.row().isEmpty() ? "" : "\n    .feed(users)",
+            printer.print(Symbol.P95.with()),
+            seconds(TIME_LIMIT_SECONDS),
+            printer.print(Symbol.ERROR_RATE.with()));
   }
 
   private String prepare() {
