@@ -236,7 +236,7 @@ final class DefaultThresholds {
               .map(ThresholdFaults::stepOf)
               .allMatch(step -> other.step().orElse(step).equals(step));
     }
-    return !other.faults().isEmpty() && other.faults().getFirst() instanceof Fault.Hang hang
+    return other.faults().stream().findFirst().orElse(null) instanceof Fault.Hang hang
         ? result.kind() == Kind.FAILED_TIME && result.subject().equals(Optional.of(hang.workload()))
         : !result.faults().isEmpty() && other.faults().containsAll(result.faults());
   }

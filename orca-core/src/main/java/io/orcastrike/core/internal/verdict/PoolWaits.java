@@ -7,6 +7,7 @@ import io.orcastrike.api.client.Phase;
 import io.orcastrike.api.internal.Durations;
 import io.orcastrike.core.internal.metrics.SeriesCount;
 import io.orcastrike.core.internal.metrics.SeriesKey;
+import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.core.internal.verdict.DefaultThresholds.Breach;
 import io.orcastrike.result.Distribution;
 import io.orcastrike.result.FailurePeriod;
@@ -102,24 +103,15 @@ record PoolWaits(Measurements run) {
         || (of.step().isPresent() && run.select(of).kind() == Stats.Kind.GROUP)) {
       return Stream.empty(); // only requests have phases
     }
+    Stream<ThresholdResult> failed =
+        ThresholdResults.byRequest(result).filter(it -> it.state() == ThresholdResult.State.FAILED);
+    double usual = SlowTime.USUAL_ALLOWANCE;
     return switch (result.kind()) {
       case LATENCY ->
-          ThresholdResults.byRequest(result)
-              .filter(each -> each.state() == ThresholdResult.State.FAILED)
-              .map(
-                  each ->
-                      explain(each, SlowTime.allowance(breach.threshold()), result.bound() * 1e3));
-      case SLOWDOWN ->
-          Stream.of(
-              explain(result, SlowTime.USUAL_ALLOWANCE, result.bound() * TimeCounts.FLOOR_MICROS));
+          failed.map(it -> explain(it, SlowTime.allowance(breach.threshold()), it.bound() * 1e3));
+      case SLOWDOWN -> failed.map(it -> explain(it, usual, it.bound() * TimeCounts.FLOOR_MICROS));
       case ERROR_RATE, FAILED_TIME ->
-          ThresholdResults.byRequest(result)
-              .filter(each -> each.state() == ThresholdResult.State.FAILED)
-              .flatMap(
-                  each ->
-                      timeout(each)
-                          .map(it -> explain(each, SlowTime.USUAL_ALLOWANCE, it / 2))
-                          .stream());
+          failed.flatMap(it -> timeout(it).map(time -> explain(it, usual, time / 2)).stream());
       default -> Stream.empty();
     };
   }
@@ -135,8 +127,7 @@ record PoolWaits(Measurements run) {
         series(result, SeriesKey.Kind.REQUEST, SeriesKey::step)
             .and(key -> key.outcome() != IterationOutcome.INTERRUPTED);
     Distribution all = run.whole().times(requests);
-    Distribution waits = times(result, Phase.POOL_WAIT);
-    double waited = waits.sum();
+    double waited = times(result, Phase.POOL_WAIT).sum();
     if (2 * waited <= all.sum() || all.isEmpty()) {
       return Optional.empty();
     }
@@ -150,23 +141,32 @@ record PoolWaits(Measurements run) {
             .toList();
     double inPhases = phases.stream().mapToDouble(Distribution::sum).sum();
     long usual = phases.stream().mapToLong(each -> longest(each, slowShare * rest)).sum();
-    // The test causes a timeout if, after the wait, even a usual response would come too late.
-    long ofTest =
-        timeout(result).map(it -> waits.countFrom((long) (0.998 * it) - usual)).orElse(0L);
-    long failed = run.whole().count(requests.and(key -> key.outcome() == IterationOutcome.FAILED));
+    List<SeriesStats> failed =
+        run.whole().series(requests.and(key -> key.outcome() == IterationOutcome.FAILED));
+    boolean areOfTest =
+        (failed.isEmpty() || timeout(result).isPresent())
+            && failed.stream().allMatch(each -> hadNoTime(each, usual));
     // The time outside of phases is a small overhead of every call. But without phases, or where a
     // failure cut one short, a few calls may have all of it (Markov's inequality).
-    boolean isOverhead = inPhases > 0 && ofTest >= failed;
+    boolean isOverhead = inPhases > 0 && areOfTest;
     double micros =
         usual
             + Math.max(0, rest - inPhases)
                 / Math.max(1, all.count() * (isOverhead ? 1 : slowShare));
     boolean isOfTime = result.kind() == Kind.LATENCY || result.kind() == Kind.SLOWDOWN;
-    return micros < limitMicros && (isOfTime || ofTest >= failed)
+    return micros < limitMicros && (isOfTime || areOfTest)
         ? Optional.of(
             new Fault.PoolWait(
                 Math.min(1, waited / all.sum()), Durations.ofMicros(Math.round(micros))))
         : Optional.empty();
+  }
+
+  /** Tells whether, after their waits, even a usual response would have come too late for them. */
+  private boolean hadNoTime(SeriesStats timeouts, long usual) {
+    Distribution times = timeouts.times();
+    Distribution waits = waits(timeouts.key());
+    return waits.countFrom((long) (0.998 * times.min().orElse(0)) - usual) >= times.count()
+        && times.max().orElse(0) < waits.max().orElse(0) + usual + TimeCounts.FLOOR_MICROS;
   }
 
   private double shareOfLoad(FailurePeriod period) {

@@ -106,7 +106,7 @@ final class SlowSecondsEvaluator implements ThresholdEvaluator {
     if (of.scope() == Selector.Scope.EACH_REQUEST) {
       all.add(part(key, Optional.of(key.step())));
     }
-    long slowCalls = hasSlow ? times.countFrom(limit) : 0;
+    long slowCalls = series.maxMicros() < limit ? 0 : second.counts().timesOf(key).countFrom(limit);
     all.forEach(it -> it.addCalls(key.step(), series.count(), slowCalls, second.number(), periods));
     for (int at = from; at <= second.number(); at++) {
       long lasted = (second.number() - at) * 1_000_000L - 500_000;

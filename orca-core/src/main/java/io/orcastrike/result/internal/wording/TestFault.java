@@ -3,6 +3,7 @@ package io.orcastrike.result.internal.wording;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.api.client.Phase;
 import io.orcastrike.api.internal.Durations;
+import io.orcastrike.result.Distribution;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.Fault;
 import io.orcastrike.result.RunReport;
@@ -83,7 +84,9 @@ public enum TestFault {
   private static boolean isOfWaits(Breach breach) {
     return switch (breach.result().kind()) {
       case ERROR_RATE, FAILED_TIME ->
-          ThresholdResults.timeoutMicros(breach.worst(), breach.judged()).isPresent();
+          ThresholdResults.byRequest(breach.result())
+              .filter(each -> each.state() == State.FAILED)
+              .allMatch(each -> ThresholdResults.timeoutMicros(each, breach.judged()).isPresent());
       case THROUGHPUT -> true;
       default -> breach.topic() == Breach.Topic.SPEED;
     };
@@ -97,7 +100,11 @@ public enum TestFault {
                 ThresholdResults.requests(breach.worst(), breach.judged()), Phase.POOL_WAIT)
             .mapToDouble(phase -> phase.timesMicros().sum())
             .sum();
-    return 2 * waited > judged.includingFailures().timesMicros().sum();
+    Distribution times = judged.includingFailures().timesMicros();
+    double rest = times.sum() - waited;
+    return waited > rest
+        && (breach.result().kind() != Threshold.Kind.LATENCY
+            || rest < times.count() * breach.result().bound() * 1e3);
   }
 
   private static boolean areClientLimits(Breach breach) {

@@ -41,10 +41,6 @@ import java.util.stream.Stream;
 /**
  * Evaluates a run at a steady load as a trial.
  *
- * <p>A default threshold that is only a warning does not fail a trial. The author has set a
- * threshold on that subject, and the slowdown from the ramp to a steady load says nothing against
- * that load.
- *
  * <p>Immutable.
  *
  * @param plan the plan whose load is searched

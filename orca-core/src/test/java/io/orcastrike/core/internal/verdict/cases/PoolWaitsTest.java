@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.verdict.cases;
 
+import static io.orcastrike.api.Metric.errorRate;
 import static io.orcastrike.api.Metric.p95;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
@@ -19,8 +20,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests that wait for the test's own connections, because of the pool or of the service. */
 @Tag("slow")
@@ -79,6 +82,45 @@ class PoolWaitsTest extends Cases {
     isTimeoutOfCall = true;
 
     blamesOnlyThePoolForTimeoutsOfAHealthyService(pool, freeze, verdict);
+  }
+
+  @Test
+  void failsAServiceWhoseHungCallsFillThePool() throws Exception {
+    timeout = 30_000;
+    AtomicInteger calls = new AtomicInteger();
+    plan.load("shoppers", open(20, 200))
+        .scenario("buy", it -> get(it, 10, _ -> calls.incrementAndGet() % 20 == 0 ? 99_000 : 100))
+        .threshold(FEW_ERRORS);
+
+    assertThat(waits(1, Verdict.FAILED)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void failsTheErrorsOfAnotherRequestBesideASmallPool(boolean areTimeouts) throws Exception {
+    timeout = areTimeouts ? 60_000 : 2_000;
+    Threshold limit =
+        areTimeouts ? errorRate().below(0.001) : errorRate().eachRequest().below(0.01);
+    load(2, HEALTHY)
+        .load("payers", open(5, 20))
+        .scenario(
+            "pay",
+            it -> {
+              if (areTimeouts && it.number() % 25 == 0) {
+                timeOut(it, "pay", 1_000);
+              }
+              call(it, "pay", 20, it.number() % 25 == 0);
+            })
+        .threshold(limit);
+
+    assertVerdict(1, Verdict.FAILED);
+  }
+
+  @Test
+  void failsALimitOnIterationsThatWouldBreakWithoutTheWait() throws Exception {
+    load(2, HEALTHY).threshold(FAST).threshold(p95().iterations().below(ofMillis(50)));
+
+    assertThat(waits(1, Verdict.FAILED)).hasSize(1);
   }
 
   @Case

@@ -248,7 +248,7 @@ class SlowSecondsTest extends Cases {
   /** The users start together, and so they all reach the slow page at the same time. */
   @Test
   void passesAMeanWithOnePageThatIsAlwaysSlow() throws Exception {
-    plan.load("shoppers", users(10).hold(ofSeconds(40)))
+    plan.load("shoppers", users(10).hold(ofSeconds(60)).warmUp(ofSeconds(20)))
         .scenario(
             "buy",
             it -> {
