@@ -29,6 +29,10 @@ final class RequestsUnderWay {
   private final String workload;
   private final int slowPerFast;
   private final double rareShare;
+
+  /** Nothing else judges a wait that ends in an excused period, so all of it counts there. */
+  private final boolean isDuring;
+
   private final NavigableMap<Integer, Counts> latest = new TreeMap<>();
   private final SlowTime earlier;
   private final SlowTime earlierAtBest;
@@ -47,6 +51,7 @@ final class RequestsUnderWay {
     Metric metric = threshold.metric();
     boolean isOfEach = Inspection.selector(metric).scope() == Selector.Scope.EACH_REQUEST;
     this.workload = workload;
+    this.isDuring = threshold.during().isPresent();
     this.slowPerFast =
         metric.statistic().orElseThrow() == Statistic.Mean.MEAN ? SLOW_PER_FAST_FOR_MEAN : 1;
     this.rareShare =
@@ -92,7 +97,9 @@ final class RequestsUnderWay {
     long needed = slowPerFast * (counts.all - slow) + 1;
     if (slow >= Math.max(needed, Measurements.MIN_CASES)
         && slow - ofRareNames(counts.slowByName) >= needed
-        && periods.seconds(List.of(periods.plan().schedule(workload)), second, second + 1) > 0) {
+        && (isDuring
+            || periods.seconds(List.of(periods.plan().schedule(workload)), second, second + 1)
+                > 0)) {
       waits.add(second, counts.slowByName);
     }
   }

@@ -200,6 +200,16 @@ class SlowSecondsTest extends Cases {
         .containsExactly(Optional.of("deploy"));
   }
 
+  @Test
+  void countsAllOfAWaitThatEndsDuringADeployment() throws Exception {
+    freezing(users(8).hold(ofSeconds(50)), 10, 11.4, 999)
+        .disrupt("deploy", ofSeconds(20), () -> {})
+        .threshold(recovery("deploy").below(ofSeconds(20)))
+        .threshold(HALF_A_SECOND.during("deploy"));
+
+    assertFails(1, Kind.LATENCY);
+  }
+
   @Case
   void countsNoColdStartEvenBehindAQuickFirstPage(int drones) throws Exception {
     plan.load("shoppers", users(5).hold(ofSeconds(30)))
