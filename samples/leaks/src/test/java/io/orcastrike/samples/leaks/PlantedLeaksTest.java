@@ -99,10 +99,10 @@ class PlantedLeaksTest {
   }
 
   @Test
-  void failsIfNobodySawTheirOwnMark() throws Exception {
+  void doesNotPassIfNobodySawTheirOwnMark() throws Exception {
     RunReport report = runBehindNginx("/empty");
     assertThat(report.errors()).isEmpty();
-    assertThat(report.verdict()).isEqualTo(Verdict.FAILED);
+    assertThat(report.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
   }
 
   @Test
