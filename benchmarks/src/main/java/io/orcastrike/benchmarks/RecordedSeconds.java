@@ -3,7 +3,6 @@ package io.orcastrike.benchmarks;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.core.internal.metrics.Reply;
-import io.orcastrike.core.internal.recorder.LastLogin;
 import io.orcastrike.core.internal.recorder.MeasuredPeriod;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
@@ -53,8 +52,7 @@ final class RecordedSeconds {
       recorder.workload("load").planned(false, 0);
       recorder.workload("load").started(false, 0);
       for (int step = 1; step < series; step++) {
-        scenario.recordRequest(
-            scenario.step(null, "step " + step, null), call(), OK, LastLogin.NONE);
+        scenario.recordRequest(scenario.step(null, "step " + step, null), call(), OK);
       }
       scenario.ended(call(), false, 0);
     }

@@ -1,7 +1,6 @@
 package io.orcastrike.benchmarks;
 
 import io.orcastrike.core.internal.metrics.Reply;
-import io.orcastrike.core.internal.recorder.LastLogin;
 import io.orcastrike.core.internal.recorder.MeasuredPeriod;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
@@ -48,8 +47,7 @@ public final class StepOnAllCores {
       recorder.recordRequest(
           recorder.step(null, "step", null),
           new ScenarioRecorder.Call(null, begin, end, end - begin),
-          Reply.NONE,
-          LastLogin.NONE);
+          Reply.NONE);
     }
   }
 

@@ -110,6 +110,11 @@ public final class Inspection {
     return parameters.revealed();
   }
 
+  /** Tells whether one of those secrets was turned into its mask, as by joining it to a string. */
+  public static boolean hasPrintedSecret(Parameters parameters) {
+    return parameters.wasSecretPrinted.get();
+  }
+
   /** Returns the given values, and the defaults so far, whose names say that they are secrets. */
   public static Set<String> secretValues(Parameters parameters) {
     return parameters.secretValues();

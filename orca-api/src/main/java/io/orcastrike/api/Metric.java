@@ -119,8 +119,8 @@ public sealed interface Metric permits AbstractMetric {
 
   /**
    * Returns the share of the successful requests of a name, 0 to 1, that had a redirect which the
-   * test did not expect. A threshold on it replaces the default on expired sessions for that name.
-   * Only available for the whole run.
+   * test did not expect. A threshold on it replaces the warning on such redirects. Only available
+   * for the whole run.
    */
   @Experimental
   static WithMaximum redirected(String request) {

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -40,6 +41,7 @@ public final class Parameters {
   private final Map<String, Secret> secretsByName = new ConcurrentHashMap<>();
   private final AtomicReference<Set<Secret>> revealed = new AtomicReference<>(Set.of());
   private final AtomicReference<Set<String>> secretValues;
+  final AtomicBoolean wasSecretPrinted = new AtomicBoolean();
 
   private Parameters(Map<String, String> values, Function<String, Optional<String>> secrets) {
     this.values = Map.copyOf(values);
@@ -134,7 +136,7 @@ public final class Parameters {
         secrets
             .apply(name)
             .filter(value -> !value.isEmpty()) // "" cannot be masked
-            .map(Secret::new)
+            .map(value -> new Secret(value, wasSecretPrinted))
             .orElseThrow(
                 () ->
                     ParameterException.ofMissingSecret(

@@ -1,15 +1,22 @@
 package io.orcastrike.api;
 
+import io.orcastrike.api.internal.JoinGuard;
+import java.util.concurrent.atomic.AtomicBoolean;
+
 /**
  * A value that is never shown: password, token, key.
  *
- * <p>Immutable.
+ * <p>Safe for use by many threads.
  */
 public final class Secret {
   private final String value;
 
-  Secret(String value) {
+  /** Shared by the secrets of a test. */
+  private final AtomicBoolean wasPrinted;
+
+  Secret(String value, AtomicBoolean wasPrinted) {
     this.value = value;
+    this.wasPrinted = wasPrinted;
   }
 
   /** Returns the value itself. */
@@ -17,9 +24,13 @@ public final class Secret {
     return value;
   }
 
-  /** Returns a mask instead of the value. */
+  /**
+   * Returns {@code ***} instead of the value. Orca's clients refuse to send that, so pass them the
+   * secret itself, or join {@link #reveal}.
+   */
   @Override
   public String toString() {
-    return "***";
+    wasPrinted.set(true);
+    return JoinGuard.printSecret();
   }
 }

@@ -258,6 +258,7 @@ public sealed interface Fault {
 
   /**
    * No user got in: each login showed its form again, and a request only ever ended at that form.
+   * Only stored results have it; in a new run, such requests fail.
    *
    * @param path of the form
    * @param redirected how many calls ended there

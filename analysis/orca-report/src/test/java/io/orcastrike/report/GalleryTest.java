@@ -1026,50 +1026,6 @@ class GalleryTest {
   }
 
   @Test
-  void failsOnExpiredSessions() throws Exception {
-    buyers()
-        .scenario(
-            "buy",
-            it -> {
-              call(it, "catalog", 40);
-              ClientRequest account = ClientIteration.of(it).request("account");
-              account.run(
-                  () -> {
-                    boolean hasExpired = it.number() >= 100;
-                    run.sleep(hasExpired ? 10 : 900);
-                    if (hasExpired) {
-                      account.redirected("/login", false);
-                    }
-                    return null;
-                  });
-            })
-        .threshold(QUICK);
-
-    assertAnswer("failed-expired-sessions", report());
-  }
-
-  @Test
-  void failsOnRefusedLogins() throws Exception {
-    buyers()
-        .scenario(
-            "buy",
-            it -> {
-              call(it, "log in", 40);
-              ClientRequest account = ClientIteration.of(it).request("account");
-              account.afterLogin("log in", true);
-              account.redirected("/login", false);
-              account.run(
-                  () -> {
-                    run.sleep(10);
-                    return null;
-                  });
-            })
-        .threshold(QUICK);
-
-    assertAnswer("failed-refused-logins", report());
-  }
-
-  @Test
   void failsOnThroughput() throws Exception {
     buyers()
         .scenario("buy", this::buy)

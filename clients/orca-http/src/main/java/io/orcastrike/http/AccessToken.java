@@ -2,6 +2,7 @@ package io.orcastrike.http;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.internal.JoinGuard;
 import io.orcastrike.http.internal.session.Client;
 import io.orcastrike.http.internal.session.TokenSource;
 import java.io.IOException;
@@ -57,6 +58,12 @@ public final class AccessToken {
   @Experimental
   public void forget() {
     source.state().forget();
+  }
+
+  /** Returns a text that Orca's clients refuse to send. Use {@link #value} for the token. */
+  @Override
+  public String toString() {
+    return JoinGuard.printToken();
   }
 
   TokenSource source() {

@@ -70,14 +70,9 @@ record CallChecks(
     return IntStream.range(300, 309)
             .filter(RedirectStep::isRedirect)
             .anyMatch(this::expectsRedirect)
-        || expectsDestination(reply);
-  }
-
-  @Override
-  public boolean expectsDestination(Reply reply) {
-    return Stream.concat(requirements.stream(), checks.stream())
-        .filter(BuiltInCheck::isRedirectedTo)
-        .anyMatch(each -> each.passes(new Response(reply, codec)));
+        || Stream.concat(requirements.stream(), checks.stream())
+            .filter(BuiltInCheck::isRedirectedTo)
+            .anyMatch(each -> each.passes(new Response(reply, codec)));
   }
 
   private static boolean hasStatus(List<HttpCheck> all, int status) {
@@ -92,7 +87,7 @@ record CallChecks(
   @Override
   public void require(Reply reply, Counter counter) throws IOException {
     if (!accepts(reply.status())) {
-      throw new HttpStatusException(new Response(reply, codec), client);
+      throw new HttpStatusException(new Response(reply, codec, null, null), client);
     }
     if (reply.body() != null && reply.body().isSuspect()) {
       reply.decode();

@@ -74,8 +74,8 @@ public final class EventStream implements Conversation<EventStream.Event> {
         long begin,
         long arrival,
         JsonCodec codec,
-        JoinedOptionals optionals) {
-      super(codec, UnaryOperator.identity(), new BodyReadings(), optionals);
+        @Nullable ClientIteration iteration) {
+      super(codec, UnaryOperator.identity(), new BodyReadings(), iteration);
       this.type = type;
       this.data = data;
       this.id = id;
@@ -129,7 +129,7 @@ public final class EventStream implements Conversation<EventStream.Event> {
             call,
             session,
             (type, data, id, begin, arrival) ->
-                new Event(type, data, id, begin, arrival, codec, JoinedOptionals.of(session)));
+                new Event(type, data, id, begin, arrival, codec, session.recorder()));
     this.codec = codec;
     this.session = session;
   }
@@ -213,7 +213,7 @@ public final class EventStream implements Conversation<EventStream.Event> {
    * @throws IllegalStateException if {@linkplain HttpCall#lateHeaders the headers} are yet to come
    */
   public Response response() {
-    return new Response(source.response(), codec, JoinedOptionals.of(session), null);
+    return new Response(source.response(), codec, session.recorder(), null);
   }
 
   /**

@@ -19,7 +19,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -265,10 +264,6 @@ public final class Form {
   /** Returns the content type of a POST, without parameters. */
   String encoding() {
     return target().encoding();
-  }
-
-  void forEachValue(BiConsumer<String, String> valueAndName) {
-    fields.forEach(each -> valueAndName.accept(each.entry().value(), each.entry().name()));
   }
 
   Part[] parts() {

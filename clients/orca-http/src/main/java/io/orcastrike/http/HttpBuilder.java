@@ -7,6 +7,7 @@ import io.orcastrike.api.Secret;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.client.ClientContext;
 import io.orcastrike.api.internal.BasicAuth;
+import io.orcastrike.api.internal.JoinGuard;
 import io.orcastrike.api.internal.LeakNames;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestAddress;
@@ -131,6 +132,16 @@ public final class HttpBuilder {
     }
     collectingErrors(() -> headers.add(DefaultHeaders.field(name, value)));
     return this;
+  }
+
+  /** Like {@link #header(String, String)}, with a secret value. */
+  public HttpBuilder header(String name, Secret value) {
+    return header(name, value.reveal());
+  }
+
+  /** Like {@link #header(String, String)}, with a prefix such as {@code "Token "} and a secret. */
+  public HttpBuilder header(String name, String prefix, Secret value) {
+    return header(name, prefix + value.reveal());
   }
 
   /** Adds a Basic authentication header to every request to the target. */
@@ -586,7 +597,8 @@ public final class HttpBuilder {
                 () -> context.reportSetup("protocol", "HTTP/1.1"),
                 drone::count,
                 context::warn,
-                context::withoutSecrets));
+                context::withoutSecrets,
+                new JoinGuard(drone.parameters())));
     // After closeAtEnd, so that a failed warm-up still frees the TLS context.
     WarmUpClient.warmUp(settings, context);
     context.reportSetup("protocol", http2 ? "HTTP/2" : "HTTP/1.1");

@@ -11,10 +11,12 @@ import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.internal.BasicAuth;
 import io.orcastrike.api.internal.InvalidArgumentException;
+import io.orcastrike.api.internal.JoinGuard;
 import io.orcastrike.api.internal.PercentEncoding;
 import io.orcastrike.api.internal.WaitTimes;
 import io.orcastrike.http.internal.call.Call;
 import io.orcastrike.http.internal.call.HttpStep;
+import io.orcastrike.http.internal.call.JoinedValues;
 import io.orcastrike.http.internal.call.Receiver;
 import io.orcastrike.http.internal.call.TokenUse;
 import io.orcastrike.http.internal.encoding.FormEncoding;
@@ -55,7 +57,12 @@ import org.jspecify.annotations.Nullable;
  * A builder for one HTTP call. Configure it, then call a verb method to send it as a step. An
  * iteration that builds calls and sends none fails.
  *
- * <p>Used by one thread, once.
+ * <p>A call that was sent can be sent again, but only unchanged and with the same method. Anything
+ * else throws {@link UsageException}. So does sending a text to which a {@link Secret} or an {@link
+ * AccessToken} was joined, as in {@code "Bearer " + secret}. An {@code Optional} from a response of
+ * this iteration that was joined to a text throws {@link IllegalArgumentException}.
+ *
+ * <p>Used by one thread.
  */
 public final class HttpCall {
   /** The charset that a content type declares, unless it is UTF-8. */
@@ -68,7 +75,7 @@ public final class HttpCall {
   private final CallDefaults defaults;
   private final @Nullable String step;
   private final BuiltCall built;
-  private final JoinedOptionals optionals;
+
   private List<HeaderField> headers = List.of();
   private List<TokenUse> tokens = List.of();
   private @Nullable StringBuilder query;
@@ -89,6 +96,9 @@ public final class HttpCall {
   /** Null to use the client's setting. */
   private @Nullable Boolean resources;
 
+  /** The method with which it was sent; null until then. */
+  private @Nullable String sentAs;
+
   HttpCall(Session session, CallDefaults defaults, @Nullable String step) {
     this.session = session;
     this.defaults = defaults;
@@ -97,7 +107,7 @@ public final class HttpCall {
         session.isMeasured()
             ? ClientIteration.of(session.iteration()).built(step == null ? "" : step)
             : () -> {};
-    this.optionals = JoinedOptionals.of(session);
+
     this.timeouts = session.settings().wire().timeouts();
     this.redirects = session.settings().redirects();
     this.continues = defaults.continues();
@@ -115,7 +125,17 @@ public final class HttpCall {
       headers.removeIf(earlier -> earlier.is(name));
     }
     headers = plus(headers, field);
-    return this;
+    return changed();
+  }
+
+  /** Like {@link #header(String, String)}, with a secret value. */
+  public HttpCall header(String name, Secret value) {
+    return header(name, value.reveal());
+  }
+
+  /** Like {@link #header(String, String)}, with a prefix such as {@code "Token "} and a secret. */
+  public HttpCall header(String name, String prefix, Secret value) {
+    return header(name, prefix + value.reveal());
   }
 
   /**
@@ -134,12 +154,12 @@ public final class HttpCall {
   @Experimental
   public HttpCall header(String name, String prefix, AccessToken token) {
     tokens = plus(tokens, new TokenUse.InHeader(token.source(), name, field(name, prefix).value()));
-    return this;
+    return changed();
   }
 
   private static HeaderField field(String name, String value) {
     HeaderField field = new HeaderField(name, value);
-    ValueText.requireNoOptional(value, name);
+    JoinGuard.requireNoOptional(value, name);
     if (field.is("Content-Length")
         || field.is("Transfer-Encoding")
         || (field.is("Connection") && !value.matches("(?i)close|keep-alive"))) {
@@ -152,7 +172,7 @@ public final class HttpCall {
   /** Adds each of a set of headers, as {@link #header}. */
   public HttpCall headers(Map<String, String> fields) {
     fields.forEach(this::header);
-    return this;
+    return changed();
   }
 
   /**
@@ -163,22 +183,20 @@ public final class HttpCall {
    * #bearer(AccessToken)}. It is left out of the {@code Referer}, and a redirect that would take it
    * to another origin fails the call.
    *
-   * @throws IllegalArgumentException if the value is null, an empty {@code Optional}, a map, or a
-   *     string to which an {@code Optional} from a response of this iteration was joined
+   * @throws IllegalArgumentException if the value is null, an empty {@code Optional} or a map
    * @throws UsageException if its type has no text of its own, as an array, a row or a response
    */
   public HttpCall query(String name, Object value) {
     if (value instanceof AccessToken token) {
       tokens = plus(tokens, new TokenUse.InQuery(token.source(), name));
-      return this;
+      return changed();
     }
     for (String text : ValueText.each(value, name)) {
-      optionals.refuseIn(text, name);
       query = query == null || query.isEmpty() ? new StringBuilder() : query.append('&');
       PercentEncoding.append(query, name);
       PercentEncoding.append(query.append('='), text);
     }
-    return this;
+    return changed();
   }
 
   /**
@@ -186,25 +204,19 @@ public final class HttpCall {
    * Only spaces, {@code #}, control and non-ASCII characters are percent-encoded, as UTF-8.
    */
   public HttpCall rawQuery(String encoded) {
-    optionals.refuseIn(encoded, "query");
     query = query == null || query.isEmpty() ? new StringBuilder() : query.append('&');
     PercentEncoding.appendRaw(query, encoded);
-    return this;
+    return changed();
   }
 
   /** Sends a form, given as alternating names and values. Values are taken as by {@link #query}. */
   public HttpCall form(Object... namesAndValues) {
-    return formBody(FormEncoding.of(namesAndValues));
+    return body(FormEncoding.of(namesAndValues), FormEncoding.TYPE);
   }
 
   /** Sends a form. Values are taken as by {@link #query}. */
   public HttpCall form(Map<String, ?> fields) {
-    return formBody(FormEncoding.of(fields));
-  }
-
-  private HttpCall formBody(byte[] form) {
-    optionals.refuseInForm(form);
-    return body(form, FormEncoding.TYPE);
+    return body(FormEncoding.of(fields), FormEncoding.TYPE);
   }
 
   /** Adds a Basic authentication header, which is not forwarded to other origins. */
@@ -244,8 +256,6 @@ public final class HttpCall {
    * else a JSON type of the user or the client, such as {@code application/vnd.api+json}, or else
    * {@code application/json}.
    *
-   * @throws IllegalArgumentException if an {@code Optional} from a response of this iteration was
-   *     joined to it
    * @throws UsageException if it has a {@code %s} or {@code %d} outside of quotes, whose value is
    *     missing
    */
@@ -287,7 +297,6 @@ public final class HttpCall {
   }
 
   private HttpCall jsonBody(byte[] json) {
-    optionals.refuseInJson(json);
     String type = session.headers().first("Content-Type");
     return body(
         json, type != null && isJson(type) ? CHARSET.matcher(type).replaceFirst("UTF-8") : JSON);
@@ -306,9 +315,7 @@ public final class HttpCall {
    * such as {@code multipart/related}, Orca sets the boundary in it.
    */
   public HttpCall multipart(Part... parts) {
-    for (Part part : parts) {
-      part.texts().forEach(text -> optionals.refuseIn(text, part.name()));
-    }
+
     boundary = "orca-" + UUID.randomUUID();
     return body(
         Part.multipart(boundary, List.of(parts), session.client().files()), "multipart/form-data");
@@ -318,12 +325,10 @@ public final class HttpCall {
    * Sends a text, such as XML or CSV, in the charset that the type names, or else in UTF-8. An
    * empty type sends no {@code Content-Type}.
    *
-   * @throws IllegalArgumentException if that charset is unknown or lacks one of the characters, or
-   *     if an {@code Optional} from a response of this iteration was joined to the text
+   * @throws IllegalArgumentException if that charset is unknown or lacks one of the characters
    */
   @Experimental
   public HttpCall body(String text, String type) {
-    optionals.refuseIn(text, "body");
     Matcher named = CHARSET.matcher(type);
     if (!named.find()) {
       return body(text.getBytes(UTF_8), type);
@@ -361,14 +366,14 @@ public final class HttpCall {
   }
 
   private HttpCall body(CallBody content, String type) {
-    if (body != null) {
+    if (changed().body != null) {
       throw new IllegalStateException("request body is already set");
     }
     body = content;
     if (!type.isEmpty() && !DefaultHeaders.isAmong(headers, "Content-Type")) {
       headers = plus(headers, new HeaderField("Content-Type", type));
     }
-    return this;
+    return changed();
   }
 
   /**
@@ -386,7 +391,7 @@ public final class HttpCall {
       }
       accepted = plus(accepted, each);
     }
-    return this;
+    return changed();
   }
 
   /** Adds checks that run on the response whatever its status, outside the step's time. */
@@ -397,7 +402,7 @@ public final class HttpCall {
     for (HttpCheck each : more) {
       checks = plus(checks, each);
     }
-    return this;
+    return changed();
   }
 
   /**
@@ -409,7 +414,7 @@ public final class HttpCall {
     for (HttpCheck each : more) {
       requirements = plus(requirements, each);
     }
-    return this;
+    return changed();
   }
 
   /**
@@ -418,7 +423,7 @@ public final class HttpCall {
    */
   public HttpCall withoutClientChecks() {
     hasClientChecks = false;
-    return this;
+    return changed();
   }
 
   /**
@@ -428,7 +433,7 @@ public final class HttpCall {
   @Experimental
   public HttpCall continueOnFailure() {
     continues = true;
-    return this;
+    return changed();
   }
 
   /**
@@ -438,7 +443,7 @@ public final class HttpCall {
   @Experimental
   public HttpCall throwOnFailure() {
     continues = false;
-    return this;
+    return changed();
   }
 
   /**
@@ -451,25 +456,25 @@ public final class HttpCall {
    */
   public HttpCall withResources() {
     resources = true;
-    return this;
+    return changed();
   }
 
   /** Loads no resources, even if the {@linkplain HttpBuilder#withResources client} would. */
   public HttpCall withoutResources() {
     resources = false;
-    return this;
+    return changed();
   }
 
   /** Reads the body and discards it. */
   public HttpCall discardBody() {
     discards = true;
-    return this;
+    return changed();
   }
 
   /** Streams the body of an accepted response to a reader. */
   public HttpCall streaming(BodyReader bodyReader) {
     reader = bodyReader;
-    return this;
+    return changed();
   }
 
   /**
@@ -485,13 +490,13 @@ public final class HttpCall {
   public HttpCall timeout(Duration timeout) {
     timeouts = timeouts.ofCall(WaitTimes.requireTime("timeout", timeout));
     session.client().wire().watchFor(timeout);
-    return this;
+    return changed();
   }
 
   /** Sets the maximum number of redirects to follow; 0 follows none. */
   public HttpCall redirects(int max) {
     redirects = HttpSettings.redirects(max);
-    return this;
+    return changed();
   }
 
   /**
@@ -500,7 +505,7 @@ public final class HttpCall {
    */
   public HttpCall redirectBody() {
     redirectsBody = true;
-    return this;
+    return changed();
   }
 
   /** Sends GET, as {@link #send}. */
@@ -548,21 +553,14 @@ public final class HttpCall {
    * @param values taken as by {@link #query}, except that a collection is refused
    * @throws HttpStatusException if the status is 400 or more and not accepted
    * @throws IOException if there was no response, or none in time
+   * @throws io.orcastrike.api.RequirementException if a requirement fails, or a write is redirected
+   *     to a login page that the call does not expect
    * @see HttpBuilder#continueOnFailure
    */
   public Response send(String method, String path, Object... values)
       throws IOException, InterruptedException {
     Route route = session.client().route(method, path);
-    return run(route, target(route, values));
-  }
-
-  private String target(Route route, Object[] values) {
-    for (Object value : values) {
-      if (value instanceof String text) {
-        optionals.refuseIn(text, "path");
-      }
-    }
-    return route.target(values);
+    return run(route, route.target(values));
   }
 
   /**
@@ -580,7 +578,7 @@ public final class HttpCall {
     headerIfAbsent("Cache-Control", "no-cache");
     acceptOnlyStreamable();
     Route route = session.client().route(method, path);
-    Call call = build(route, target(route, values), true);
+    Call call = build(route, route.target(values), true);
     return new EventStream(call, session, defaults.json()).open(lateHeaders);
   }
 
@@ -592,7 +590,7 @@ public final class HttpCall {
    */
   public HttpCall lateHeaders(Duration wait) {
     lateHeaders = WaitTimes.requireTime("wait", wait);
-    return this;
+    return changed();
   }
 
   /**
@@ -602,12 +600,11 @@ public final class HttpCall {
    * @throws IllegalArgumentException if a browser would send no HTTP request for the form
    */
   public Response submit(Form form) throws IOException, InterruptedException {
-    form.forEachValue(optionals::refuseIn);
     RequestAddress address = form.action();
-    session.state().page(form.page().address());
     String path = RequestAddress.withoutQuery(address.target());
     session.mask().referer(form.page(), address).ifPresent(page -> headerIfAbsent("Referer", page));
     if (form.isGet()) { // replaces the action's query; browsers send "?" even without fields
+      changed();
       StringBuilder fields = new StringBuilder(form.urlEncoded());
       query = query == null ? fields : fields.isEmpty() ? query : query.append('&').append(fields);
     } else {
@@ -628,21 +625,43 @@ public final class HttpCall {
     Call call = build(route, target, false);
     Receiver receiver = receiver(call);
     if (!session.isMeasured()) {
-      return new Response(call.sendUnmeasured(session, receiver), defaults.json(), optionals, null);
+      return new Response(
+          call.sendUnmeasured(session, receiver), defaults.json(), session.recorder(), null);
     }
     HttpStep.Outcome outcome = new HttpStep(call, session, receiver).run();
     Upgrade upgrade = call.request().upgrade();
     if (upgrade != null) {
       upgrade.maskWith(outcome.reply().request().mask()::apply);
     }
-    return new Response(outcome.reply(), defaults.json(), optionals, outcome.failure());
+    return new Response(outcome.reply(), defaults.json(), session.recorder(), outcome.failure());
+  }
+
+  private HttpCall changed() {
+    if (sentAs != null) {
+      throw reused("changed");
+    }
+    return this;
+  }
+
+  private UsageException reused(String how) {
+    return new UsageException(
+        "a call that was sent as %s cannot be %s, since it keeps its values; start each call with user.%s"
+            .formatted(
+                sentAs,
+                how,
+                step == null ? "request()" : "step(" + HeaderField.quoted(step) + ")"));
   }
 
   /** Builds an immutable call from these settings and the client's defaults. */
   private Call build(Route route, String target, boolean isEventStream) {
     built.sent();
+    if (sentAs != null && !sentAs.equals(route.method())) {
+      throw reused("sent as " + route.method());
+    }
+    sentAs = route.method();
     Request request =
         request(route, query == null ? target : RequestAddress.withQuery(target, query));
+    JoinedValues.refuseIn(request, session);
     String name = step == null ? request.mask().withoutKnown(route.name()) : step;
     boolean isLogin = session.client().tokens().isLoggingIn();
     boolean keepsBody = !discards && reader == null && !isEventStream;

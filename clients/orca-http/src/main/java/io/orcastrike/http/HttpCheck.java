@@ -18,6 +18,10 @@ import java.util.stream.Collectors;
  * expected value is no part of the name, so it may vary between calls. A call's second check of one
  * name ends in {@code #2}. A check that you name with {@code that}, or implement yourself, is
  * counted under its name alone.
+ *
+ * <p>A check that reads JSON fails if the body is invalid anywhere. So the first one parses the
+ * whole body, whereas {@link Response#json(String)} stops at its value. Its cost grows with the
+ * size of the body.
  */
 public interface HttpCheck {
   /** Returns the name, which must not vary between calls. */

@@ -1,6 +1,7 @@
 package io.orcastrike.http;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.api.Secret;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.internal.CheckReturnValue;
 import io.orcastrike.http.internal.encoding.HeaderField;
@@ -88,6 +89,16 @@ public final class HttpUser {
     HeaderField field = DefaultHeaders.field(name, value);
     session.state().changeHeaders(headers -> headers.with(field));
     return this;
+  }
+
+  /** Like {@link #header(String, String)}, with a secret value. */
+  public HttpUser header(String name, Secret value) {
+    return header(name, value.reveal());
+  }
+
+  /** Like {@link #header(String, String)}, with a prefix such as {@code "Token "} and a secret. */
+  public HttpUser header(String name, String prefix, Secret value) {
+    return header(name, prefix + value.reveal());
   }
 
   /** Sets each of a set of headers, as {@link #header}. */

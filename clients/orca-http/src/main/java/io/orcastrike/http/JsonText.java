@@ -3,6 +3,7 @@ package io.orcastrike.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.Experimental;
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.http.internal.encoding.BodyReadings;
 import io.orcastrike.http.internal.encoding.HeaderField;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A text that can be read as JSON: the body of a response, an event or a message.
@@ -29,7 +31,7 @@ public abstract class JsonText {
 
   final JsonCodec codec;
   final BodyReadings readings;
-  final JoinedOptionals optionals;
+  private final @Nullable ClientIteration iteration;
   private final UnaryOperator<String> mask;
 
   /** Creates a text whose objects the given codec reads. */
@@ -41,7 +43,7 @@ public abstract class JsonText {
   /** Creates a text that errors quote through the given mask for tokens. */
   @Experimental
   protected JsonText(JsonCodec codec, UnaryOperator<String> mask) {
-    this(codec, mask, new BodyReadings(), JoinedOptionals.NONE);
+    this(codec, mask, new BodyReadings(), null);
   }
 
   /** Creates a text that shares its readings with other objects for the same body. */
@@ -49,11 +51,11 @@ public abstract class JsonText {
       JsonCodec codec,
       UnaryOperator<String> mask,
       BodyReadings readings,
-      JoinedOptionals optionals) {
+      @Nullable ClientIteration iteration) {
     this.codec = codec;
     this.mask = mask;
     this.readings = readings;
-    this.optionals = optionals;
+    this.iteration = iteration;
   }
 
   /** Returns the text. */
@@ -92,8 +94,17 @@ public abstract class JsonText {
     return text().getBytes(UTF_8);
   }
 
-  private JsonDocument document() {
-    return readings.of(JsonDocument.class, () -> new JsonDocument(utf8()));
+  /** Notes a value that the test receives, and could join to a string, and returns it. */
+  final Optional<String> give(Optional<String> value) {
+    if (iteration != null) {
+      iteration.gave(value);
+    }
+    return value;
+  }
+
+  /** Tells whether a look-up fails if the text is invalid anywhere, even after its value. */
+  boolean readsWholeText() {
+    return false;
   }
 
   /**
@@ -107,7 +118,7 @@ public abstract class JsonText {
    * @throws InvalidJsonException if the text is not JSON up to the end of the value
    */
   public final Optional<String> json(String pointer) {
-    return optionals.give(lookUp(json -> Optional.ofNullable(json.text(resolve(pointer)))));
+    return give(lookUp(json -> Optional.ofNullable(json.text(resolve(pointer)))));
   }
 
   /**
@@ -131,7 +142,7 @@ public abstract class JsonText {
   public final <T> T json(String pointer, Class<T> type) {
     T value =
         codec instanceof BuiltInCodec builtIn
-            ? document().object(resolve(pointer), type, builtIn.mapping())
+            ? lookUp(json -> json).object(resolve(pointer), type, builtIn.mapping())
             : null;
     return value == null ? readFromCopy(pointer, type) : value;
   }
@@ -187,7 +198,11 @@ public abstract class JsonText {
 
   private <T> T lookUp(Function<JsonDocument, T> search) {
     try {
-      return search.apply(document());
+      JsonDocument document = readings.of(JsonDocument.class, () -> new JsonDocument(utf8()));
+      if (readsWholeText()) {
+        document.requireValid();
+      }
+      return search.apply(document);
     } catch (JsonException e) {
       throw invalid(quoteOr(JsonException.reason(e), "cannot read JSON"));
     }

@@ -32,11 +32,8 @@ public final class Part {
 
   private final Charset charset;
 
-  /** The values of a field that was given as text; otherwise empty. */
-  private final List<String> texts;
-
   private Part(String name, @Nullable String fileName, @Nullable String type, CallBody content) {
-    this(name, fileName, type, _ -> List.of(content), UTF_8, List.of());
+    this(name, fileName, type, _ -> List.of(content), UTF_8);
   }
 
   private Part(
@@ -44,9 +41,7 @@ public final class Part {
       @Nullable String fileName,
       @Nullable String type,
       Function<BodyFiles, List<CallBody>> content,
-      Charset charset,
-      List<String> texts) {
-    this.texts = texts;
+      Charset charset) {
     this.charset = charset;
     this.name = name;
     this.fileName = fileName;
@@ -57,10 +52,12 @@ public final class Part {
 
   /** Returns a field of a form. The value is taken as by {@link HttpCall#query}. */
   public static Part field(String name, Object value) {
-    List<String> texts = ValueText.each(value, name);
+
     List<CallBody> values =
-        texts.stream().<CallBody>map(text -> new CallBody.Bytes(text.getBytes(UTF_8))).toList();
-    return new Part(name, null, null, _ -> values, UTF_8, texts);
+        ValueText.each(value, name).stream()
+            .<CallBody>map(text -> new CallBody.Bytes(text.getBytes(UTF_8)))
+            .toList();
+    return new Part(name, null, null, _ -> values, UTF_8);
   }
 
   static Part encodedField(String name, byte[] value) {
@@ -92,7 +89,7 @@ public final class Part {
 
   /** Returns a file part that is sent under another name. */
   public static Part file(String name, String fileName, Path file, String type) {
-    return new Part(name, fileName, type, files -> List.of(files.find(file)), UTF_8, List.of());
+    return new Part(name, fileName, type, files -> List.of(files.find(file)), UTF_8);
   }
 
   /** Returns a file made of bytes. */
@@ -115,15 +112,11 @@ public final class Part {
 
   /** Returns a copy for a form whose names are in the given charset. */
   Part inForm(String fieldName, Charset ofForm) {
-    return new Part(fieldName, fileName, type, content, ofForm, texts);
+    return new Part(fieldName, fileName, type, content, ofForm);
   }
 
   String name() {
     return name;
-  }
-
-  List<String> texts() {
-    return texts;
   }
 
   String fileName() {

@@ -3,6 +3,7 @@ package io.orcastrike.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.api.internal.InvalidArgumentException;
 import io.orcastrike.http.internal.encoding.HeaderField;
@@ -37,21 +38,36 @@ import org.jspecify.annotations.Nullable;
 public final class Response extends JsonText implements ResponseDetails {
   private final Reply reply;
   private final @Nullable Exception failure;
+  private final boolean isForCheck;
 
   /** Creates a response for a check. */
   Response(Reply reply, JsonCodec codec) {
-    this(reply, codec, JoinedOptionals.NONE, null);
+    this(reply, codec, null, null, true);
   }
 
   /**
-   * Creates a response.
+   * Creates a response for the test.
    *
    * @param failure null if the call has not failed, or throws
    */
-  Response(Reply reply, JsonCodec codec, JoinedOptionals optionals, @Nullable Exception failure) {
-    super(codec, UnaryOperator.identity(), reply.readings(), optionals);
+  Response(
+      Reply reply,
+      JsonCodec codec,
+      @Nullable ClientIteration iteration,
+      @Nullable Exception failure) {
+    this(reply, codec, iteration, failure, false);
+  }
+
+  private Response(
+      Reply reply,
+      JsonCodec codec,
+      @Nullable ClientIteration iteration,
+      @Nullable Exception failure,
+      boolean isForCheck) {
+    super(codec, UnaryOperator.identity(), reply.readings(), iteration);
     this.reply = reply;
     this.failure = failure;
+    this.isForCheck = isForCheck;
   }
 
   /**
@@ -82,7 +98,7 @@ public final class Response extends JsonText implements ResponseDetails {
 
   /** Returns the value of the first header field with this name, ignoring case. */
   public Optional<String> header(String name) {
-    return optionals.give(received().header(name));
+    return give(received().header(name));
   }
 
   /** Returns the values of all header fields with this name, ignoring case, in their order. */
@@ -231,6 +247,11 @@ public final class Response extends JsonText implements ResponseDetails {
   /** Returns the JSON codec of the client that made the call. */
   public JsonCodec jsonCodec() {
     return codec;
+  }
+
+  @Override
+  boolean readsWholeText() {
+    return isForCheck;
   }
 
   @Override

@@ -50,7 +50,7 @@ class RedirectResultsTest {
     private void visit(Iteration it) throws Exception {
       HttpUser user = http.user(it);
       user.step("direct").get("/");
-      user.step("some").get(it.number() < 4 ? "/go?/login;jsessionid=A?next=b" : "/");
+      user.step("some").get(it.number() < 4 ? "/go?/sale;jsessionid=A?next=b" : "/");
       user.step("post").post("/go?/orders/" + it.number());
       user.step("checked")
           .check(HttpCheck.that("moved", HttpCheck.redirectedTo("/a")))
@@ -106,8 +106,8 @@ class RedirectResultsTest {
 
       assertThat(report.redirects())
           .containsExactly(
-              result("some", "/login", 4, 4),
-              result("post", "/orders/{id}", 6, 0),
+              result("some", "/sale", 4, 4),
+              result("post", "/orders/{id}", 6, 6),
               result("checked", "/a", 6, 0),
               result("checked for another", "/a", 6, 6),
               result("accepted", "/a", 6, 0),

@@ -39,7 +39,9 @@ class RequestValuesTest {
   private final FakeIteration it = new FakeIteration();
   private final HttpUser user;
   private final Form form =
-      FormTest.page("<form><input name=id>".getBytes(StandardCharsets.UTF_8), "http://shop.test/")
+      FormTest.page(
+              "<meta charset=utf-8><form><input name=id>".getBytes(StandardCharsets.UTF_8),
+              "http://shop.test/")
           .form("form");
 
   record Order(int id) {}
@@ -198,16 +200,16 @@ class RequestValuesTest {
       String ref = "item-" + given;
       List<ThrowingCallable> places =
           List.of(
-              () -> user.request().json("{\"id\": \"%s\"}".formatted(given)),
-              () -> user.request().json("{\"id\": " + given + "}"),
-              () -> user.request().json("{\"id\": %s}", ref),
-              () -> user.request().json(Map.of("ref", ref)),
-              () -> user.request().json(new Cart(ref)),
-              () -> user.request().query("ref", ref),
-              () -> user.request().rawQuery("ref=" + ref),
-              () -> user.request().form("a", 1, "ref", ref),
-              () -> user.request().form(Map.of("ref", ref)),
-              () -> user.request().multipart(Part.field("ref", ref)),
+              () -> user.request().json("{\"id\": \"%s\"}".formatted(given)).post("/"),
+              () -> user.request().json("{\"id\": " + given + "}").post("/"),
+              () -> user.request().json("{\"id\": %s}", ref).post("/"),
+              () -> user.request().json(Map.of("ref", ref)).post("/"),
+              () -> user.request().json(new Cart(ref)).post("/"),
+              () -> user.request().query("ref", ref).post("/"),
+              () -> user.request().rawQuery("ref=" + ref).post("/"),
+              () -> user.request().form("a", 1, "ref", ref).post("/"),
+              () -> user.request().form(Map.of("ref", ref)).post("/"),
+              () -> user.request().multipart(Part.field("ref", ref)).post("/"),
               () -> user.request().submit(form.with("id", ref)),
               () -> user.get("/items/{ref}", ref));
 
@@ -231,7 +233,8 @@ class RequestValuesTest {
         EventStream events = other.user(it).request().events("GET", "/events")) {
       String ref = "item-" + events.next().json("/id");
 
-      assertThatThrownBy(() -> user.request().query("ref", ref)).hasMessageContaining("joined");
+      assertThatThrownBy(() -> user.request().query("ref", ref).get("/"))
+          .hasMessageContaining("joined");
     }
   }
 
@@ -243,7 +246,7 @@ class RequestValuesTest {
       assertThat(item.json("/a")).hasValue("1");
     }
 
-    assertThatThrownBy(() -> user.request().query("q", "" + item.json("/b")))
+    assertThatThrownBy(() -> user.request().query("q", "" + item.json("/b")).get("/"))
         .hasMessageContaining("joined");
   }
 

@@ -354,7 +354,7 @@ class TokenPlacesTest {
 
   @Test
   void refusesToSendTheTokenObjectAsText() {
-    assertThatThrownBy(() -> user.request().form("token", token))
+    assertThatThrownBy(() -> user.request().form("token", token).post("/api"))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("token.value(it)");
   }

@@ -95,6 +95,19 @@ public interface ClientIteration {
    */
   BuiltCall built(String step);
 
+  /**
+   * Reports a request that has ended at a login page, as one does that opens it. Unless a client
+   * reports {@link #loggingIn} first, the iteration fails when its body returns, or when {@link
+   * Iteration#isActive} ends a lap. The first such failure counts.
+   */
+  void awaitLogin(RuntimeException otherwise);
+
+  /** Tells whether the iteration {@linkplain #awaitLogin awaits a login}. */
+  boolean awaitsLogin();
+
+  /** Reports that the user sends a password. */
+  void loggingIn();
+
   /** Reports an optional that the test has received, and could join to a string by mistake. */
   void gave(Optional<String> value);
 

@@ -115,21 +115,10 @@ public interface ClientRequest {
    * secrets masked and ids replaced by a placeholder. The last call counts.
    *
    * @param path where it ended, without the query or any token that the client has sent
-   * @param expected false if it may be due to an expired session. Orca then warns if other requests
-   *     of this name are not redirected, and fails the run if they were served only at first
+   * @param expected whether the test expected it. If not, Orca warns if only some requests of this
+   *     name end there
    */
   void redirected(String path, boolean expected);
-
-  /**
-   * Reports that the user has sent a password before this request. A page may lead elsewhere after
-   * a login, so Orca takes a {@linkplain #redirected redirect} for an expired session only if the
-   * page was served after the same login.
-   *
-   * @param login the name of the request that sent the user's last password
-   * @param wasRefused whether that login was refused, and this request has ended at its form. The
-   *     run fails if a request is only ever redirected in this state
-   */
-  default void afterLogin(String login, boolean wasRefused) {}
 
   /**
    * Dates back the end of a running request to when the last byte of its response was read,

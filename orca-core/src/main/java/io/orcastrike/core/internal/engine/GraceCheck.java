@@ -3,7 +3,10 @@ package io.orcastrike.core.internal.engine;
 import io.orcastrike.core.internal.load.Grace;
 import io.orcastrike.core.internal.recorder.OpenStep;
 import io.orcastrike.core.internal.recorder.StepRecorder;
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +27,8 @@ record GraceCheck(Grace grace, long now, long sinceLoad) {
   Result of(IterationState iteration, IterationSteps steps) {
     StepRecorder stepRecorder = steps.stepRecorder();
     Result result =
-        stepRecorder
-            .longestWaiting()
+        stepRecorder.waiting().stream()
+            .findFirst()
             .map(step -> ofStep(step, step.waitingSince()))
             .orElseGet(() -> new Result(outsideOfSteps(iteration, steps), null));
     DeferredRequests.Part part = steps.deferred().lastPart();
@@ -35,6 +38,24 @@ record GraceCheck(Grace grace, long now, long sinceLoad) {
     return result.decision == Grace.Decision.STUCK
         ? result
         : stepRecorder.overduePoll(now).map(poll -> ofStep(poll, poll.begin())).orElse(result);
+  }
+
+  /**
+   * Returns a step that is stuck, and the parallel ones that are stuck too. Calls that began
+   * together are judged as if they had waited equally long.
+   */
+  List<OpenStep> stuckWith(OpenStep first, IterationSteps steps) {
+    Predicate<OpenStep> isStuck =
+        step -> {
+          long since = step.waitingSince();
+          boolean isTogether = since - first.waitingSince() < Grace.MOMENT;
+          return ofStep(step, isTogether ? first.waitingSince() : since).decision
+                  == Grace.Decision.STUCK
+              || Grace.looksLost(now - since, step.step().longestSuccess());
+        };
+    return Stream.concat(Stream.of(first), steps.stepRecorder().waiting().stream().filter(isStuck))
+        .distinct()
+        .toList();
   }
 
   /**

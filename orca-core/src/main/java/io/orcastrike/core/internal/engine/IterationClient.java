@@ -35,6 +35,9 @@ final class IterationClient implements ClientIteration {
   /** Null until the first write, so that other iterations do not pay for it. */
   private volatile @Nullable IterationWrites writes;
 
+  /** What the iteration fails with unless its user logs in. */
+  private volatile @Nullable RuntimeException withoutLogin;
+
   IterationClient(
       IterationState state,
       WorkloadRun workload,
@@ -89,6 +92,32 @@ final class IterationClient implements ClientIteration {
   @Override
   public BuiltCall built(String step) {
     return calls.add(step);
+  }
+
+  @Override
+  public void awaitLogin(RuntimeException otherwise) {
+    if (withoutLogin == null) {
+      withoutLogin = otherwise;
+    }
+  }
+
+  @Override
+  public boolean awaitsLogin() {
+    return withoutLogin != null;
+  }
+
+  @Override
+  public void loggingIn() {
+    withoutLogin = null;
+  }
+
+  /** Throws if a login is still awaited. */
+  void requireLogin() {
+    RuntimeException failure = withoutLogin;
+    if (failure != null) {
+      withoutLogin = null;
+      throw failure;
+    }
   }
 
   @Override
@@ -162,7 +191,8 @@ final class IterationClient implements ClientIteration {
 
   /** Runs the end actions, and returns the scenario's failure or else the first of theirs. */
   @Nullable Throwable runEndActions(@Nullable Throwable failure) {
-    return endActions.run(failure);
+    Throwable first = endActions.run(failure);
+    return first == null ? withoutLogin : first;
   }
 
   /** Records the calls that were never sent, and returns a failure if no other was sent. */

@@ -89,6 +89,7 @@ final class IterationContext implements Iteration {
   public boolean isActive() {
     long now = steps.now();
     if (state.lapStart().isPresent()) {
+      client.requireLogin();
       steps.recorder().completedLap();
     }
     state.beginLap(now);

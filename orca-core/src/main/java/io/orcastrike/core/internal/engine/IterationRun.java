@@ -11,6 +11,7 @@ import io.orcastrike.core.internal.recorder.ScenarioRecorder.Call;
 import io.orcastrike.core.internal.recorder.StuckException;
 import io.orcastrike.result.IterationOutcome;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,10 +130,11 @@ public final class IterationRun implements RunningIteration {
       }
       return;
     }
-    GraceCheck.Result result = new GraceCheck(grace, now, sinceLoad).of(state, steps);
+    GraceCheck check = new GraceCheck(grace, now, sinceLoad);
+    GraceCheck.Result result = check.of(state, steps);
     switch (result.decision()) {
       case WAIT -> {}
-      case STUCK -> cutOff(now, () -> recordStuck(result.step(), stuck(result.step()), now));
+      case STUCK -> cutOff(now, () -> recordStuck(check, result.step(), IterationRun::stuck));
       case INTERRUPT -> {
         // Read first: a loop that catches the interrupt asks again.
         OptionalLong lap = state.lapStart();
@@ -157,14 +159,24 @@ public final class IterationRun implements RunningIteration {
     if (state.hasEnded() || state.holds()) {
       return;
     }
-    GraceCheck.Result result = new GraceCheck(Grace.ABORTED, now, 0).of(state, steps);
+    GraceCheck check = new GraceCheck(Grace.ABORTED, now, 0);
+    GraceCheck.Result result = check.of(state, steps);
     if (result.decision() == Grace.Decision.STUCK) {
-      cutOff(now, () -> recordStuck(result.step(), StuckException.ofAbortedRun(), now));
+      cutOff(now, () -> recordStuck(check, result.step(), _ -> StuckException.ofAbortedRun()));
     }
   }
 
-  private void recordStuck(@Nullable OpenStep step, StuckException failure, long now) {
-    steps.recordStuck(step, failure, now);
+  private void recordStuck(
+      GraceCheck check,
+      @Nullable OpenStep step,
+      Function<@Nullable OpenStep, StuckException> error) {
+    StuckException failure = error.apply(step);
+    if (step != null) {
+      steps.recordStuck(
+          check.stuckWith(step, steps),
+          each -> each.equals(step) ? failure : error.apply(each),
+          check.now());
+    }
     record(IterationOutcome.FAILED, failure);
     recorder.stuck();
   }
@@ -211,10 +223,6 @@ public final class IterationRun implements RunningIteration {
   @Override
   public long due() {
     return due;
-  }
-
-  void markFirstVisit() {
-    state.markFirstVisit();
   }
 
   boolean hasUserLeft() {

@@ -40,8 +40,6 @@ final class IterationState {
   /** When the scenario last called {@link Iteration#isActive}, which begins a lap of its loop. */
   private volatile OptionalLong lapStart = OptionalLong.empty();
 
-  private volatile boolean isFirstVisit;
-
   /** Whether the scenario has returned, rather than thrown or been cut off. */
   private volatile boolean returned;
 
@@ -101,20 +99,8 @@ final class IterationState {
     return departure;
   }
 
-  /** Notes that its user will run more iterations in this session, and has completed none. */
-  void markFirstVisit() {
-    isFirstVisit = true;
-  }
-
-  /** Tells whether it was {@linkplain #markFirstVisit marked}, and has not completed a lap. */
-  boolean isFirstVisit() {
-    return isFirstVisit;
-  }
-
   void beginLap(long now) {
-    if (isFirstVisit && lapStart.isPresent()) {
-      isFirstVisit = false;
-    }
+
     lapStart = OptionalLong.of(now);
   }
 

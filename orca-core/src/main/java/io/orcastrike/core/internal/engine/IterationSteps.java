@@ -6,12 +6,10 @@ import static io.orcastrike.core.internal.recorder.Arguments.checkStep;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.RequestDetails;
 import io.orcastrike.api.internal.UserLeftException;
-import io.orcastrike.core.internal.metrics.Redirect;
 import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.recorder.Arguments;
 import io.orcastrike.core.internal.recorder.CountedErrors;
-import io.orcastrike.core.internal.recorder.LastLogin;
 import io.orcastrike.core.internal.recorder.OpenStep;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder.Call;
@@ -20,9 +18,13 @@ import io.orcastrike.core.internal.recorder.StepReport;
 import io.orcastrike.core.internal.recorder.Trigger;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.spi.Clock;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.SequencedMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -263,17 +265,7 @@ final class IterationSteps {
     ScenarioRecorder.Step step = openStep == null ? null : openStep.step();
     OpenStep group = openStep == null ? null : openStep.group();
     Reply reported = openStep == null ? Reply.NONE : openStep.reply(call);
-    LastLogin login = openStep == null ? LastLogin.NONE : openStep.report().login();
-    Reply reply = recorder.recordRequest(step, call, reported, login);
-    if (step != null && call.outcome() == IterationOutcome.SUCCEEDED) {
-      Redirect to = reported.redirect();
-      if (to == null || to.expected()) {
-        step.streak().served(call.begin(), login, state.isFirstVisit());
-      } else {
-        long lapStart = state.lapStart().orElse(state.start());
-        step.streak().redirected(to.path(), login, lapStart, call.end());
-      }
-    }
+    Reply reply = recorder.recordRequest(step, call, reported);
     boolean warm = recorder.isWarmUp(call);
     count(group, call, warm);
     if (call.outcome() == IterationOutcome.FAILED && !workload.schedule().hasArrivals()) {
@@ -380,15 +372,23 @@ final class IterationSteps {
     return new Call(failure, Math.max(state.start(), end - took), end, took);
   }
 
-  /** Records the step that the iteration is stuck in, if any, and the groups around it. */
-  void recordStuck(@Nullable OpenStep step, Throwable failure, long now) {
-    for (OpenStep openStep = step; openStep != null; openStep = openStep.group()) {
-      if (!openStep.hasEnded()) { // a deferred request can outlast its group
-        Call call = openStep.call(failure, now);
-        record(openStep, call);
-        recordError(openStep.step(), failure, recorder.isWarmUp(call));
+  /** Records the steps that the iteration is stuck in, and then each group around them, once. */
+  void recordStuck(List<OpenStep> stuck, Function<OpenStep, Throwable> error, long now) {
+    SequencedMap<OpenStep, Throwable> failures = new LinkedHashMap<>();
+    for (OpenStep innermost : stuck) {
+      Throwable failure = error.apply(innermost);
+      for (OpenStep each = innermost; each != null; each = each.group()) {
+        failures.putLast(each, failure);
       }
     }
+    failures.forEach(
+        (openStep, failure) -> {
+          if (!openStep.hasEnded()) { // a deferred request can outlast its group
+            Call call = openStep.call(failure, now);
+            record(openStep, call);
+            recordError(openStep.step(), failure, recorder.isWarmUp(call));
+          }
+        });
   }
 
   /** Records an error of a step or else of the iteration, unless it has been counted. */

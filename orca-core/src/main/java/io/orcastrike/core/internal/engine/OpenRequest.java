@@ -6,7 +6,6 @@ import io.orcastrike.api.client.RequestDetails;
 import io.orcastrike.core.internal.metrics.Redirect;
 import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.metrics.SeriesKey;
-import io.orcastrike.core.internal.recorder.LastLogin;
 import io.orcastrike.core.internal.recorder.OpenStep;
 import io.orcastrike.core.internal.recorder.StepReport;
 import io.orcastrike.core.internal.recorder.Trigger;
@@ -32,7 +31,7 @@ final class OpenRequest implements ClientRequest, StepReport {
   private boolean isWait;
   private boolean isSharedLogin;
   private boolean isUsed;
-  private LastLogin login = LastLogin.NONE;
+
   private @Nullable Deferral deferral;
   private Duration timeout = Duration.ZERO;
   private long arrivedAt = Long.MAX_VALUE;
@@ -160,17 +159,6 @@ final class OpenRequest implements ClientRequest, StepReport {
     Reply known = reply;
     Redirect to = new Redirect(path, expected);
     reply = new Reply(known.status(), known.sentBytes(), known.receivedBytes(), false, to);
-  }
-
-  @Override
-  public void afterLogin(String step, boolean wasRefused) {
-    requireUnrecorded();
-    login = new LastLogin(step, wasRefused);
-  }
-
-  @Override
-  public LastLogin login() {
-    return login;
   }
 
   @Override

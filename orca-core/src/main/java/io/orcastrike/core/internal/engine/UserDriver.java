@@ -201,18 +201,13 @@ final class UserDriver implements WorkloadDriver, Runnable {
 
   private void iterate(UserSlot slot, long first) {
     long next = first;
-    boolean isFirstVisit = !curve.hasSessionPerIteration();
     while (awaitTurn(slot, next)) {
       long began = run.clock().nanos();
       IterationRun iteration = begin(slot, began);
       if (iteration == null) {
         return;
       }
-      if (isFirstVisit) {
-        iteration.markFirstVisit();
-      }
       boolean hasFailed = iteration.run(began) != null;
-      isFirstVisit &= hasFailed; // it may have failed to log in
       if (iteration.hasUserLeft()) {
         leaveForGood(slot);
       }

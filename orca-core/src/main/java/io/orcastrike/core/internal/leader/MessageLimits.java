@@ -6,7 +6,6 @@ import io.orcastrike.core.internal.metrics.Departures;
 import io.orcastrike.core.internal.metrics.MetricLimits;
 import io.orcastrike.core.internal.metrics.MetricsChecksum;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
-import io.orcastrike.core.internal.metrics.RedirectStreak;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.core.internal.metrics.StepOrder;
@@ -196,16 +195,6 @@ final class MessageLimits {
     count("redirects", redirects.count());
   }
 
-  private void check(RedirectStreak streak) {
-    names.requireScenario(streak.request().workload(), streak.request().scenario());
-    text("step name", streak.request().name(), MAX_NAME_LENGTH);
-    text("path", streak.path(), MAX_NAME_LENGTH);
-    sum("redirects", streak.calls());
-    micros("start of a streak", streak.fromMicros());
-    micros("end of a streak", streak.toMicros());
-    micros("longest streak", streak.longestEarlierMicros());
-  }
-
   private void check(Unfinished unfinished) {
     names.requireScenario(unfinished.workload(), unfinished.scenario());
     count("unfinished iterations", unfinished.stuck(), unfinished.interrupted());
@@ -277,8 +266,6 @@ final class MessageLimits {
     upTo("merged names", generator.mergedNames().size(), MetricLimits.MAX_EXAMPLES);
     generator.mergedNames().forEach(name -> text("merged name", name, MAX_NAME_LENGTH));
     generator.departures().forEach(this::check);
-    upTo("streaks", generator.streaks().size(), RedirectStreak.MAX_REPORTED);
-    generator.streaks().forEach(this::check);
     generator.looped().forEach(names::requireScenario);
     generator.stoppedMicros().keySet().forEach(names::requireWorkload);
     generator.stoppedMicros().values().forEach(stopped -> micros("stoppedMicros", stopped));

@@ -171,7 +171,10 @@ public record Grace(long period, long perRequest, long deadline, long firstAnswe
     return looksLost(lasted, longestSuccess) ? Decision.STUCK : Decision.INTERRUPT;
   }
 
-  private static boolean looksLost(long lasted, long longestSuccess) {
+  /**
+   * Tells whether a request has lasted at least a moment, and is {@linkplain #isOverdue overdue}.
+   */
+  public static boolean looksLost(long lasted, long longestSuccess) {
     return lasted >= MOMENT && isOverdue(lasted, longestSuccess);
   }
 }

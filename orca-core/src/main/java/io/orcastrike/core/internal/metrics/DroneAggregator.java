@@ -7,7 +7,6 @@ import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.internal.DroneHealthData;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Predicate;
 
 /**
  * Aggregates the snapshots of one drone.
@@ -90,17 +89,6 @@ public final class DroneAggregator {
 
   private static boolean isMeasuredRequest(SeriesKey key) {
     return key.isRequest() && !key.warmUp();
-  }
-
-  /** Tells whether a request has had successful calls, and is not in a streak of redirects. */
-  public boolean isServed(RedirectStreak.Request request) {
-    Predicate<SeriesKey> succeeded =
-        key ->
-            key.outcome() == IterationOutcome.SUCCEEDED
-                && request.equals(
-                    new RedirectStreak.Request(key.workload(), key.scenario(), key.step()));
-    return last.streaks().stream().noneMatch(each -> each.request().equals(request))
-        && sums.count(succeeded) > 0;
   }
 
   /** Tells whether the data received matches the drone's own checksum. */

@@ -314,12 +314,7 @@ public final class MetricsAggregator {
 
   /** Returns the redirects of the run that has these figures. */
   public List<RedirectResult> redirects(Stats measured) {
-    return redirects.results(measured, to -> !to.expected());
-  }
-
-  /** The same, with only the {@linkplain Redirect#isSuspect suspect} ones as unexpected. */
-  public List<RedirectResult> suspectRedirects(Stats measured) {
-    return redirects.results(measured, Redirect::isSuspect);
+    return redirects.results(measured);
   }
 
   /** Returns the custom counters. */

@@ -203,7 +203,6 @@ public record MetricsSnapshot(
    * @param departures by workload, up to then
    * @param looped the scenarios in which a loop has completed a lap, up to then
    * @param mergedNames a few of the names that the drone could not keep apart so far
-   * @param streaks of the requests whose latest calls were all redirected unexpectedly
    */
   @RecordBuilder
   public record DroneStats(
@@ -219,8 +218,7 @@ public record MetricsSnapshot(
       Map<String, Long> stoppedMicros,
       Map<String, Departures> departures,
       List<String> looped,
-      List<String> mergedNames,
-      List<RedirectStreak> streaks) {
+      List<String> mergedNames) {
     /** Nothing known. */
     public static final DroneStats UNKNOWN =
         DroneStatsBuilder.builder()
@@ -237,7 +235,6 @@ public record MetricsSnapshot(
       departures = Map.copyOf(departures);
       looped = looped.stream().distinct().toList();
       mergedNames = List.copyOf(mergedNames);
-      streaks = List.copyOf(streaks);
     }
   }
 

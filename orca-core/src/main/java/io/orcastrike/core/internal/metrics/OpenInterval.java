@@ -66,7 +66,6 @@ final class OpenInterval {
             .departures(Map.of())
             .looped(List.of())
             .mergedNames(List.of())
-            .streaks(List.of())
             .build();
     MetricsSnapshot taken = counts.snapshot(from, to, generator);
     counts = new MetricsAggregator();

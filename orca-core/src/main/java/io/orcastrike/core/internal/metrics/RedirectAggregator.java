@@ -11,7 +11,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -51,12 +50,8 @@ public final class RedirectAggregator {
     return sums;
   }
 
-  /**
-   * Returns the redirects of a run's measured requests, in their order.
-   *
-   * @param isUnexpected chooses those that count as unexpected
-   */
-  List<RedirectResult> results(Stats measured, Predicate<Redirect> isUnexpected) {
+  /** Returns the redirects of a run's measured requests, in their order. */
+  List<RedirectResult> results(Stats measured) {
     Map<String, Map<String, List<Redirects>>> byScenario =
         sums().stream().collect(groupingBy(Redirects::scenario, groupingBy(Redirects::request)));
     List<RedirectResult> results = new ArrayList<>();
@@ -68,18 +63,17 @@ public final class RedirectAggregator {
       for (Stats request : scenario.requests()) {
         List<Redirects> parts = byRequest.get(request.name());
         if (parts != null) {
-          results.add(result(scenario.name(), request, parts, isUnexpected));
+          results.add(result(scenario.name(), request, parts));
         }
       }
     }
     return results;
   }
 
-  private static RedirectResult result(
-      String scenario, Stats request, List<Redirects> parts, Predicate<Redirect> isUnexpected) {
+  private static RedirectResult result(String scenario, Stats request, List<Redirects> parts) {
     List<Destination> destinations =
         parts.stream().collect(groupingBy(each -> each.to().path())).values().stream()
-            .map(same -> destination(same, isUnexpected))
+            .map(RedirectAggregator::destination)
             .sorted(ORDER)
             .toList();
     long redirected = count(parts.stream());
@@ -88,11 +82,11 @@ public final class RedirectAggregator {
     return new RedirectResult(scenario, request.name(), succeeded, redirected, destinations);
   }
 
-  private static Destination destination(List<Redirects> parts, Predicate<Redirect> isUnexpected) {
+  private static Destination destination(List<Redirects> parts) {
     return new Destination(
         parts.getFirst().to().path(),
         count(parts.stream()),
-        count(parts.stream().filter(each -> isUnexpected.test(each.to()))));
+        count(parts.stream().filter(each -> !each.to().expected())));
   }
 
   private static long count(Stream<Redirects> parts) {

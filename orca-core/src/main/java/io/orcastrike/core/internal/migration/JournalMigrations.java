@@ -19,7 +19,8 @@ public final class JournalMigrations {
               JournalMigrations::to37,
               JournalMigrations::to38,
               JournalMigrations::to39,
-              JournalMigrations::to40));
+              JournalMigrations::to40,
+              JournalMigrations::to41));
 
   private JournalMigrations() {}
 
@@ -31,14 +32,13 @@ public final class JournalMigrations {
   }
 
   /**
-   * A drone did not yet report streaks of redirects, or mask the passwords that an error repeats. A
-   * leader knew of no smoke runs.
+   * A drone did not yet mask the passwords that an error repeats, nor a leader know of smoke runs.
    */
   private static void to35(ObjectNode entry) {
     if (entry.path("settings") instanceof ObjectNode settings) {
       settings.putIfAbsent("smokeFailures", settings.arrayNode());
     }
-    forEachDrone(entry, drone -> drone.putArray("streaks"));
+
     snapshots(entry).forEach(SecretsOfFormat9::maskSnapshot);
   }
 
@@ -49,16 +49,11 @@ public final class JournalMigrations {
     snapshots(entry).forEach(it -> it.path("errors").forEach(JournalMigrations::addVariants));
   }
 
-  /**
-   * A drone did not yet follow logins, know whether the ids in a path varied, or know of a smoke
-   * run.
-   */
+  /** A drone did not yet know of a smoke run. */
   private static void to37(ObjectNode entry) {
     if (entry.at("/settings/overrides") instanceof ObjectNode overrides) {
       overrides.put("isSmoke", false);
     }
-    forEachDrone(entry, drone -> drone.path("streaks").forEach(JournalMigrations::addPage));
-    snapshots(entry).forEach(it -> it.path("redirects").forEach(JournalMigrations::addSuspicion));
   }
 
   /** A threshold could not apply during a disruption. */
@@ -75,31 +70,23 @@ public final class JournalMigrations {
     forEachThreshold(entry, threshold -> threshold.put("isByCount", false));
   }
 
+  /** A drone told the leader which redirects looked like those of expired sessions. */
+  private static void to41(ObjectNode entry) {
+    forEachDrone(entry, drone -> drone.remove("streaks"));
+    for (JsonNode snapshot : snapshots(entry)) {
+      snapshot
+          .path("redirects")
+          .findParents("isSuspect")
+          .forEach(to -> ((ObjectNode) to).remove("isSuspect"));
+    }
+  }
+
   private static void forEachThreshold(ObjectNode entry, Consumer<ObjectNode> change) {
     for (String path : List.of("/plan/thresholds", "/settings/overrides/thresholds")) {
       for (JsonNode each : entry.at(path)) {
         if (each instanceof ObjectNode threshold) {
           change.accept(threshold);
         }
-      }
-    }
-  }
-
-  private static void addSuspicion(JsonNode redirects) {
-    if (redirects.path("to") instanceof ObjectNode to) {
-      to.put("isSuspect", !to.path("expected").asBoolean() && !hasIds(to));
-    }
-  }
-
-  private static boolean hasIds(JsonNode withPath) {
-    return withPath.path("path").asText().contains("{id}");
-  }
-
-  private static void addPage(JsonNode node) {
-    if (node instanceof ObjectNode streak) {
-      streak.put("page", 0).put("isLockedOut", false);
-      if (hasIds(streak)) {
-        streak.put("path", "(other)");
       }
     }
   }

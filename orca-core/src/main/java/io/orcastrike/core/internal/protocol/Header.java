@@ -19,7 +19,7 @@ public record Header(
    * The version of the messages that this code reads and writes. This record and {@link
    * Message.Refuse} stay the same in all versions, so that a drone can refuse any leader.
    */
-  public static final int VERSION = 39;
+  public static final int VERSION = 40;
 
   private static final int MAX_ID_LENGTH = 64;
 

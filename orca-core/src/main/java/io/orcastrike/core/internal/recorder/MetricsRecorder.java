@@ -14,7 +14,6 @@ import io.orcastrike.core.internal.metrics.PauseSums;
 import io.orcastrike.core.internal.metrics.Redirect;
 import io.orcastrike.core.internal.metrics.RedirectAggregator;
 import io.orcastrike.core.internal.metrics.RedirectLimit;
-import io.orcastrike.core.internal.metrics.RedirectStreak;
 import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.SeriesStats;
@@ -28,7 +27,6 @@ import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.CustomValuesData;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -271,7 +269,6 @@ public final class MetricsRecorder {
                     .departures(departures())
                     .looped(cut(ScenarioRecorder::looped))
                     .mergedNames(mergedNames())
-                    .streaks(streaks())
                     .build())
             .build();
     from = to;
@@ -280,17 +277,6 @@ public final class MetricsRecorder {
 
   private <T> List<T> cut(Function<ScenarioRecorder, List<T>> part) {
     return scenarios.values().stream().flatMap(each -> part.apply(each).stream()).toList();
-  }
-
-  /** Returns the streaks that are most likely to be those of expired sessions. */
-  private List<RedirectStreak> streaks() {
-    return cut(ScenarioRecorder::streaks).stream()
-        .sorted(
-            Comparator.comparing((RedirectStreak each) -> each.wasServed() || each.isLockedOut())
-                .thenComparingLong(RedirectStreak::calls)
-                .reversed())
-        .limit(RedirectStreak.MAX_REPORTED)
-        .toList();
   }
 
   private List<String> mergedNames() {
@@ -376,20 +362,10 @@ public final class MetricsRecorder {
   }
 
   void redirect(String scenario, String request, Redirect to) {
-    Redirect masked = to.withPath(path(to.path()));
+    Redirect masked = to.withPath(PathIds.fold(reader.clipped(to.path())));
     redirects.add(
         new MetricsSnapshot.Redirects(
             scenario, request, redirectPaths.admit(0, request, masked), 1));
-  }
-
-  /** Returns the path of a redirect without secrets and ids. */
-  String path(String given) {
-    return PathIds.fold(reader.clipped(given));
-  }
-
-  /** Returns a digest of such a path with its ids, which tells the pages of two drones apart. */
-  int page(String given) {
-    return reader.clipped(given).hashCode();
   }
 
   /** Returns the microseconds from the start of the run to an instant. */

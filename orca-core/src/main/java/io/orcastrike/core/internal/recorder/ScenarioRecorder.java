@@ -2,7 +2,6 @@ package io.orcastrike.core.internal.recorder;
 
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.Redirect;
-import io.orcastrike.core.internal.metrics.RedirectStreak;
 import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.SeriesKey.Kind;
@@ -16,7 +15,6 @@ import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SlowIteration;
 import io.orcastrike.result.Stats;
 import io.orcastrike.result.internal.SlowIterationDataBuilder;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,9 +54,6 @@ public final class ScenarioRecorder {
   /** Since the last snapshot. Guarded by this. */
   private @Nullable Unfinished unfinished;
 
-  /** By the name of a step, whichever group it is in. */
-  private final Map<String, StreakRecorder> streaks = new ConcurrentHashMap<>();
-
   /** Stands for the iterations and the unnamed requests. */
   private final Step whole = new Step(new NestedStep("", ""));
 
@@ -76,16 +71,9 @@ public final class ScenarioRecorder {
     private final SeriesRecorder[] cells = new SeriesRecorder[KINDS * OUTCOMES * 2];
 
     private final AtomicLong longestSuccess = new AtomicLong();
-    private final StreakRecorder streak;
 
     private Step(NestedStep place) {
       this.place = place;
-      this.streak = streaks.computeIfAbsent(place.step(), _ -> new StreakRecorder());
-    }
-
-    /** Returns what follows its redirects. */
-    public StreakRecorder streak() {
-      return streak;
     }
 
     /** Returns the time of its longest successful call on this drone; 0 if there was none. */
@@ -249,7 +237,7 @@ public final class ScenarioRecorder {
    * @param reported by its client
    * @return the reply as it was recorded
    */
-  public Reply recordRequest(@Nullable Step step, Call call, Reply reported, LastLogin login) {
+  public Reply recordRequest(@Nullable Step step, Call call, Reply reported) {
     Reply reply = recorder.reply(reported, call.failure);
     record(
         (step == null ? whole : step).cell(Kind.REQUEST, call.outcome, isWarmUp(call)),
@@ -261,8 +249,7 @@ public final class ScenarioRecorder {
         && step != null
         && call.outcome == IterationOutcome.SUCCEEDED
         && !isWarmUp(call)) {
-      boolean isSuspect = !to.expected() && step.streak().isSuspect(to.path(), login);
-      recorder.redirect(scenario, step.name(), new Redirect(to.path(), to.expected(), isSuspect));
+      recorder.redirect(scenario, step.name(), to);
     }
     return reply;
   }
@@ -319,15 +306,6 @@ public final class ScenarioRecorder {
   /** Returns the scenario's name if a loop has completed a lap; otherwise nothing. */
   List<String> looped() {
     return hasLooped ? List.of(scenario) : List.of();
-  }
-
-  List<RedirectStreak> streaks() {
-    List<RedirectStreak> all = new ArrayList<>();
-    streaks.forEach(
-        (name, each) ->
-            each.streak(new RedirectStreak.Request(workload, scenario, name), recorder)
-                .ifPresent(all::add));
-    return all;
   }
 
   synchronized List<Unfinished> cutUnfinished() {

@@ -309,10 +309,10 @@ public final class StepRecorder {
   }
 
   /**
-   * Returns the step that has been waiting longest for an answer, on any thread. A group waits for
-   * one only if it is a poll or has a timeout, and no other thread has a step open inside it.
+   * Returns the steps that wait for an answer, on any thread, the longest wait first. A group waits
+   * for one only if it is a poll or has a timeout, and no other thread has a step open inside it.
    */
-  public Optional<OpenStep> longestWaiting() {
+  public List<OpenStep> waiting() {
     List<OpenStep> innermost = new ArrayList<>();
     Optional.ofNullable(openOnOwner()).ifPresent(innermost::add);
     OtherThreads beside = others;
@@ -327,7 +327,8 @@ public final class StepRecorder {
     }
     return innermost.stream()
         .filter(OpenStep::waitsForAnswer)
-        .min(Comparator.comparingLong(OpenStep::waitingSince));
+        .sorted(Comparator.comparingLong(OpenStep::waitingSince))
+        .toList();
   }
 
   /** Returns the longest steps of an iteration that has ended. */

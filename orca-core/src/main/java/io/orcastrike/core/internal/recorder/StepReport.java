@@ -16,11 +16,6 @@ public interface StepReport {
     return Reply.NONE;
   }
 
-  /** Returns the last login of its user. */
-  default LastLogin login() {
-    return LastLogin.NONE;
-  }
-
   /** Tells whether it is a wait for a message. */
   default boolean isWait() {
     return false;

@@ -29,7 +29,6 @@ enum Default {
 
   CHECKS(0.95, Default::isOn),
   LOST_CONNECTIONS(0.05, Default::isOn),
-  REDIRECTS(1, Default::isOn),
 
   /** A limit on time must also be above the slowed calls' average: see {@link Slowdowns}. */
   SLOWDOWN(2, (own, of) -> isOn(own, of) || own.metric().kind() == Kind.LATENCY),
@@ -56,7 +55,7 @@ enum Default {
     return metric.compare(
         switch (this) {
           case CHECKS, LEAKS -> Threshold.Comparison.AT_LEAST;
-          case NO_SUCCESS, REDIRECTS -> Threshold.Comparison.BELOW;
+          case NO_SUCCESS -> Threshold.Comparison.BELOW;
           default -> Threshold.Comparison.AT_MOST;
         },
         limit);

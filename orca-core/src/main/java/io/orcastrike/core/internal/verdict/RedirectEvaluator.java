@@ -1,6 +1,5 @@
 package io.orcastrike.core.internal.verdict;
 
-import io.orcastrike.api.Metric;
 import io.orcastrike.api.Threshold;
 import io.orcastrike.result.RedirectResult.Destination;
 import io.orcastrike.result.Remark;
@@ -11,10 +10,6 @@ import io.orcastrike.result.internal.ThresholdResultData;
 
 /** Evaluates a threshold of the plan on the unexpected redirects of a request. */
 record RedirectEvaluator(Threshold threshold) implements ThresholdEvaluator {
-  /** Tells whether the plan has such a threshold, which replaces the default and the warning. */
-  static boolean isPlanned(Measurements run, String request) {
-    return !Default.REDIRECTS.lifts(run.plan().plan(), Metric.redirected(request)).isEmpty();
-  }
 
   @Override
   public ThresholdResult result(Measurements run, long missing, FailurePeriods periods) {

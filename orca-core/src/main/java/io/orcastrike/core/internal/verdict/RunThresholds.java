@@ -126,7 +126,7 @@ final class RunThresholds {
       results.add(each.result());
       unmet.add(each);
     }
-    results.addAll(new ExpiredSessions(run).breaches(periods));
+
     List<ThresholdResult> ofData = new ArrayList<>(verified);
     leaks.breach(run, periods, results).ifPresent(ofData::add);
     for (ThresholdResult each : ofData) {
@@ -161,9 +161,6 @@ final class RunThresholds {
   private boolean heldAtEnd(Measurements run) {
     return lastSuccess > LastSeconds.start(run.periods())
         && planned.stream().allMatch(each -> each.evaluator().heldAtEnd(run))
-        && defaults.heldAtEnd(run)
-        && new ExpiredSessions(run)
-            .breaches(FailurePeriods.withoutRecovery(run.periods()))
-            .isEmpty();
+        && defaults.heldAtEnd(run);
   }
 }

@@ -7,6 +7,7 @@ import io.orcastrike.api.WeightedScenario;
 import io.orcastrike.api.Workload;
 import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.BuiltInCounters;
+import io.orcastrike.api.internal.PathIds;
 import io.orcastrike.core.internal.load.Partition;
 import io.orcastrike.core.internal.load.Schedule;
 import io.orcastrike.core.internal.metrics.SeriesCount;
@@ -237,30 +238,30 @@ record Warnings(Measurements run) {
    * to every page, so only the name with the most unexpected redirects is reported.
    */
   private Optional<Fault> someRedirected() {
-    List<List<String>> alwaysRedirected =
-        run.whole().redirects(run.measured()).stream()
-            .filter(each -> unexpected(each) == each.succeeded())
-            .map(each -> List.of(each.scenario(), each.request()))
-            .toList();
-    return run.whole().suspectRedirects(run.measured()).stream()
-        .filter(each -> !alwaysRedirected.contains(List.of(each.scenario(), each.request())))
+    return run.whole().redirects(run.measured()).stream()
+        .filter(each -> unexpected(each) < each.succeeded())
         .filter(each -> !each.request().equals(Stats.OTHER))
         .filter(
             each ->
                 unexpected(each)
                     >= Math.max(Measurements.MIN_CASES, MIN_REDIRECTED * each.succeeded()))
-        .filter(each -> !RedirectEvaluator.isPlanned(run, each.request()))
+        .filter(each -> !hasLimitOnRedirects(each.request()))
         .sorted(Comparator.comparingLong(Warnings::unexpected).reversed())
         .flatMap(this::redirectedToOnePage)
         .findFirst();
   }
 
-  /** Expired sessions all end at the login page, whereas a search leads to its various hits. */
+  private boolean hasLimitOnRedirects(String request) {
+    return run.plan().plan().thresholds().stream()
+        .anyMatch(it -> it.metric().equals(Metric.redirected(request)));
+  }
+
+  /** A search leads to its various hits, which may differ only in the id at their end. */
   private Stream<Fault> redirectedToOnePage(RedirectResult result) {
     Fault.Place place = run.place(result.scenario(), result.request());
     return result.destinations().stream()
         .filter(to -> to.unexpected() >= ONE_DESTINATION * unexpected(result))
-        .filter(to -> !to.path().equals(Stats.OTHER))
+        .filter(to -> !to.path().equals(Stats.OTHER) && !to.path().endsWith(PathIds.PLACEHOLDER))
         .map(to -> new Fault.RequestsRedirected(place, to.path(), to.count(), result.succeeded()));
   }
 

@@ -308,10 +308,6 @@ public record Breach(RunReport report, ThresholdResult result) {
     return fault().filter(Fault.UsersWaited.class::isInstance).map(Fault.UsersWaited.class::cast);
   }
 
-  boolean isOfRefusedLogin() {
-    return fault().orElse(null) instanceof Fault.LoginRefused;
-  }
-
   boolean hasFailed() {
     return result.state() == State.FAILED;
   }

@@ -25,8 +25,6 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
 
   private record Hung() implements Situation {}
 
-  private record LockedOut() implements Situation {}
-
   private record Abandoned(Fault.UsersLeft users) implements Situation {}
 
   private record Stalled(Fault.Stall stall, boolean recovered) implements Situation {}
@@ -82,9 +80,7 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
     if (first.fault().orElse(null) instanceof Fault.Hang) {
       return new Hung();
     }
-    if (first.isOfRefusedLogin()) {
-      return new LockedOut();
-    }
+
     Optional<Fault.UsersLeft> users = first.usersWhoLeft();
     if (users.isPresent()) {
       return new Abandoned(users.get());
@@ -116,7 +112,7 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
           "%s%s could not be reached"
               .formatted(report.info().targets().size() > 1 ? "a server of " : "", plan);
       case Hung() -> "%s hung at %s".formatted(plan, report.info().peak());
-      case LockedOut() -> "nobody got into " + plan;
+
       case Abandoned(Fault.UsersLeft users) ->
           "%s users of %s left %s"
               .formatted(

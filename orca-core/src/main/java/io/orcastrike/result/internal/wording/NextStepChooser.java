@@ -4,6 +4,7 @@ import static io.orcastrike.result.internal.wording.NextSteps.say;
 
 import io.orcastrike.api.Threshold.Kind;
 import io.orcastrike.api.internal.Formats;
+import io.orcastrike.api.internal.LoginWords;
 import io.orcastrike.result.Answer.Line;
 import io.orcastrike.result.ErrorGroup;
 import io.orcastrike.result.FailurePeriod;
@@ -46,10 +47,10 @@ public final class NextStepChooser {
           "if the sessions expired, make them outlast the run, or log in again. If the redirect is"
               + " intended, add acceptStatus(302) to the call");
 
-  private static final List<Line> CHECK_LOGIN =
+  private static final List<Line> LOG_IN =
       say(
-          "check the name and the password that the test sends. If the login is meant to fail, add"
-              + " require(HttpCheck.redirectedTo(…)) to the pages");
+          "check that the test logs in with the right password, and that its sessions outlast the"
+              + " run");
 
   private static final List<Line> CHECK_ADDRESS =
       say("check the address in the test, and that the service is running");
@@ -184,9 +185,11 @@ public final class NextStepChooser {
             againstMeasuredCause().map(step -> join(step, alsoLog)),
             row(TestFault.needsMoreArrivals(report, worst.worst()), RAISE_LOAD),
             error.map(it -> BY_STATUS.get(it.key().status())).map(NextSteps::say),
+            row(
+                error.filter(it -> it.key().type().equals(LoginWords.ERROR_TYPE)).isPresent(),
+                LOG_IN),
             oneIteration(wrong, error).map(step -> join(step, alsoLog)),
             row(kind == Kind.LEDGER, say("look for those ids in the service's log")),
-            row(wrong.isOfRefusedLogin(), CHECK_LOGIN),
             row(kind == Kind.REDIRECTED, KEEP_SESSIONS),
             row(isInLog, log),
             row(wrong.mayBeDueToSlowness() && symptoms.isSlow(), afterProbes(worst, log)))

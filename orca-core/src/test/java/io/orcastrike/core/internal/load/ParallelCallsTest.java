@@ -155,7 +155,7 @@ class ParallelCallsTest {
         .at(100_000);
 
     assertThat(JourneyTest.texts(bench.ended()))
-        .contains("ITERATION / FAILED 1", "GROUP /page FAILED 1", "REQUEST page/ad FAILED 1");
+        .contains("ITERATION / FAILED 1", "GROUP /page FAILED 1", "REQUEST page/ad FAILED 2");
     assertThat(bench.load.inFlight()).isZero();
   }
 
@@ -262,6 +262,45 @@ class ParallelCallsTest {
   void takesAGroupAsStuckIfOneOfItsCallsHangsBesideAPause() {
     assertThat(stoppedAfterAMinute(besideAPause(_ -> new CountDownLatch(1).await())))
         .containsExactlyInAnyOrder("ITERATION / FAILED 1", "REQUEST /page FAILED 1");
+  }
+
+  @Test
+  void failsEachCallThatHangsButNoneThatHasJustBegun() {
+    CountDownLatch asked = new CountDownLatch(4);
+    Callable<Object> hang =
+        () -> {
+          asked.countDown();
+          new CountDownLatch(1).await();
+          return 1;
+        };
+    Scenario page =
+        it ->
+            it.inParallel(
+                "page",
+                () -> it.step("cart", hang),
+                () -> it.step("offers", hang),
+                () -> it.inParallel("side", () -> it.step("ad", hang)),
+                () -> {
+                  it.pause(ofSeconds(99));
+                  it.step("young", hang);
+                });
+    Bench run = Bench.started(Plans.of(iterations(1), page));
+    run.at(0).until(() -> isPausing(run) && asked.getCount() == 1);
+    run.at(99_000).until(() -> asked.getCount() == 0);
+    run.load.failStuck(run.clock.nanos());
+    MetricsSnapshot recorded = run.ended();
+
+    assertThat(JourneyTest.texts(recorded))
+        .containsExactlyInAnyOrder(
+            "ITERATION / FAILED 1",
+            "GROUP /page FAILED 1",
+            "GROUP page/side FAILED 1",
+            "REQUEST page/cart FAILED 1",
+            "REQUEST page/offers FAILED 1",
+            "REQUEST side/ad FAILED 1");
+    assertThat(recorded.errors())
+        .extracting(each -> each.key().step())
+        .containsExactlyInAnyOrder("cart", "offers", "ad");
   }
 
   /** Starts a group in which one call pauses for nine minutes. */

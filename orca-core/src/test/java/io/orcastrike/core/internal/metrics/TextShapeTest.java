@@ -10,6 +10,7 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -36,16 +37,18 @@ class TextShapeTest {
                 () ->
                     String.format(Locale.US, "%ta %<tb %<td %<tT UTC %<tY", instant().atZone(UTC)));
 
-    kinds.forEach(
-        (kind, id) ->
-            assertThat(
-                    Stream.generate(
-                            () -> "{\"trace\":\"%s\",\"title\":\"Busy\"}".formatted(id.get()))
-                        .limit(500)
-                        .map(TextShape::of)
-                        .distinct())
-                .as(kind)
-                .hasSize(1));
+    // In a fixed order, since they share the seed.
+    new TreeMap<>(kinds)
+        .forEach(
+            (kind, id) ->
+                assertThat(
+                        Stream.generate(
+                                () -> "{\"trace\":\"%s\",\"title\":\"Busy\"}".formatted(id.get()))
+                            .limit(500)
+                            .map(TextShape::of)
+                            .distinct())
+                    .as(kind)
+                    .hasSize(1));
   }
 
   @ParameterizedTest

@@ -15,7 +15,6 @@ import io.orcastrike.core.internal.metrics.DroneStatsBuilder;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.MetricsSnapshotBuilder;
 import io.orcastrike.core.internal.metrics.Redirect;
-import io.orcastrike.core.internal.metrics.RedirectStreak;
 import io.orcastrike.core.internal.metrics.SeriesKey;
 import io.orcastrike.core.internal.metrics.SeriesStats;
 import io.orcastrike.core.internal.metrics.SeriesStatsBuilder;
@@ -283,27 +282,6 @@ class MessageLimitsTest {
     assertRejected(redirected("pay", "x".repeat(501), "/", 1), "length of step name");
     assertRejected(redirected("pay", "cart", "x".repeat(501), 1), "length of path");
     assertRejected(redirected("pay", "cart", "/", -1), "redirects");
-  }
-
-  @Test
-  void rejectsImpossibleStreaksOfRedirects() {
-    assertRejected(streaks(1, "steal", "/", 0), "unknown scenario");
-    assertRejected(streaks(1, "pay", "x".repeat(501), 0), "length of path");
-    assertRejected(streaks(1, "pay", "/", Long.MAX_VALUE), "end of a streak");
-    assertRejected(streaks(21, "pay", "/", 0), "streaks");
-  }
-
-  private static Message.Batch streaks(int count, String scenario, String path, long toMicros) {
-    RedirectStreak.Request request = new RedirectStreak.Request("shoppers", scenario, "cart");
-    List<RedirectStreak> streaks =
-        Collections.nCopies(
-            count, new RedirectStreak(request, path, 0, true, false, 3, 0, toMicros, 0));
-    return batch(
-        snapshot ->
-            snapshot.drone(
-                DroneStatsBuilder.builder(MetricsSnapshot.DroneStats.UNKNOWN)
-                    .streaks(streaks)
-                    .build()));
   }
 
   private static Message.Batch redirected(

@@ -191,8 +191,7 @@ class MetricsRecorderTest {
           .recordRequest(
               null,
               new Call(null, at(0), at(1), millis(1)),
-              new Reply(i + "s3cret".repeat(100), -1, 2, false),
-              LastLogin.NONE);
+              new Reply(i + "s3cret".repeat(100), -1, 2, false));
     }
 
     SeriesStats cut = masking.cutAll(1, DroneHealthData.UNKNOWN).series().getFirst();
@@ -355,10 +354,7 @@ class MetricsRecorderTest {
 
   private static void redirect(ScenarioRecorder to, String name, String path, Call call) {
     to.recordRequest(
-        to.step(null, name, null),
-        call,
-        new Reply("200", 0, 0, false, new Redirect(path, false)),
-        LastLogin.NONE);
+        to.step(null, name, null), call, new Reply("200", 0, 0, false, new Redirect(path, false)));
   }
 
   @Test

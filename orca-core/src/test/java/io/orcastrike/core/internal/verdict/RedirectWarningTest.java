@@ -94,6 +94,12 @@ class RedirectWarningTest {
   }
 
   @Test
+  void warnsOfAPathWithAnIdUnlessThatIsItsEnd() {
+    assertThat(warnings(cart(100, 0).redirected("cart", "/{id}/home", false, 50))).hasSize(1);
+    assertThat(warnings(cart(100, 0).redirected("cart", "/items/{id}", false, 50))).isEmpty();
+  }
+
+  @Test
   void warnsOfExpiredSessionsBesideASearchWithMoreRedirects() {
     assertThat(
             warnings(

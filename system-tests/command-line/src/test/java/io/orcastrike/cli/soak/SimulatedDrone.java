@@ -10,7 +10,6 @@ import io.orcastrike.core.internal.metrics.Reply;
 import io.orcastrike.core.internal.protocol.FinalReportBuilder;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.recorder.ErrorReader;
-import io.orcastrike.core.internal.recorder.LastLogin;
 import io.orcastrike.core.internal.recorder.MeasuredPeriod;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
@@ -83,10 +82,7 @@ final class SimulatedDrone {
           (long) (15e6 * Math.exp(0.7 * random.nextGaussian())) + (total == 0 ? stalled : 0);
       previous = scenario.step(null, step, previous);
       scenario.recordRequest(
-          previous,
-          new ScenarioRecorder.Call(null, Math.max(0, at - took), at, took),
-          Reply.NONE,
-          LastLogin.NONE);
+          previous, new ScenarioRecorder.Call(null, Math.max(0, at - took), at, took), Reply.NONE);
       total += took;
     }
     Throwable failure =

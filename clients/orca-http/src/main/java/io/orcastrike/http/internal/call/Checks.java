@@ -21,9 +21,6 @@ public interface Checks {
   /** Tells whether the call expects the status of any redirect, or checks for where it ended. */
   boolean expectsRedirect(Reply reply);
 
-  /** Tells whether the call requires or checks for the page at which it ended. */
-  boolean expectsDestination(Reply reply);
-
   /** Tells whether a status lets the call succeed. */
   default boolean accepts(int status) {
     return status < 400 || expects(status);

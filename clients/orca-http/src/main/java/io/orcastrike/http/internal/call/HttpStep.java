@@ -7,7 +7,6 @@ import io.orcastrike.api.client.RequestDetails;
 import io.orcastrike.api.client.Traffic;
 import io.orcastrike.api.internal.BuiltInCounters;
 import io.orcastrike.http.internal.encoding.RequestAddress;
-import io.orcastrike.http.internal.exchange.RedirectStep;
 import io.orcastrike.http.internal.exchange.Reply;
 import io.orcastrike.http.internal.exchange.Request;
 import io.orcastrike.http.internal.exchange.StepTimings;
@@ -66,7 +65,7 @@ public final class HttpStep {
         hasFailed = false;
       } catch (TokenRejectedException _) {
         // The failure is recorded, and the test goes on with the second response.
-      } catch (IOException | HttpRequirementException | LeakException e) {
+      } catch (IOException | HttpRequirementException | LoginPageException | LeakException e) {
         if (!continuesAfter(e)) {
           throw e;
         }
@@ -109,6 +108,7 @@ public final class HttpStep {
 
   private void exchange(List<Token> tokens) throws IOException, InterruptedException {
     try {
+      LoginWatch logins = LoginWatch.of(call, session);
       Reply received = call.send(session, tokens, this::renew, timings, receiver);
       reply = received;
       request.note(received::summary);
@@ -116,11 +116,15 @@ public final class HttpStep {
         receiver.require(received);
       }
       call.checks().require(received, counter(/* withRequest= */ true));
+      RequestAddress to = received.redirect().orElse(null);
+      boolean isExpected = logins.judge(received, to);
+      if (to != null) {
+        request.redirected(session.client().destination(to.plainPath(), received), isExpected);
+      }
       if (call.options().loadsResources().test(received)) {
         loadResources(received);
       }
-      reportRedirect(received);
-      new LoginWatch(call, session).follow(received, request);
+
       failIfRejected();
     } catch (LeakException e) {
       reply = e.reply();
@@ -154,20 +158,6 @@ public final class HttpStep {
       throw notRethrown(e);
     }
     iteration.count(Traffic.REPEATED_AFTER_401.counter(), 1);
-  }
-
-  private void reportRedirect(Reply received) {
-    RequestAddress to = received.redirect().orElse(null);
-    if (to == null) {
-      return;
-    }
-    RedirectStep first = call.request().hop();
-    boolean isExpected =
-        !first.method().equals("GET")
-            || to.isPageOf(first.address(), received.hop().redirects() > 1)
-            || call.checks().expectsRedirect(received);
-    String path = session.client().destination(to.plainPath(), received);
-    request.redirected(path, isExpected);
   }
 
   private static IllegalStateException notRethrown(Exception other) {

@@ -2,6 +2,7 @@ package io.orcastrike.http.internal.encoding;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.api.internal.JoinGuard;
 import io.orcastrike.api.internal.PercentEncoding;
 import java.util.List;
 import java.util.Locale;
@@ -58,7 +59,7 @@ public final class PathTemplate {
     if (!text.startsWith("/")) {
       throw invalid("must start with / or be an absolute http(s) URL", text);
     }
-    ValueText.requireNoOptional(text, RequestAddress.withoutQuery(text));
+    JoinGuard.requireNoOptional(text, RequestAddress.withoutQuery(text));
     Matcher variable = VARIABLE.matcher(text);
     if (variable.find()) {
       char sign = text.charAt(variable.start());

@@ -138,6 +138,13 @@ public record RequestAddress(Origin origin, String target) {
         && (afterDetour ? query().startsWith(asked.query()) : query().equals(asked.query()));
   }
 
+  /** Tells whether this path continues another, as {@code /docs/intro} does {@code /docs}. */
+  public boolean isBelow(RequestAddress other) {
+    String folder = other.plainPath();
+    return origin.equals(other.origin)
+        && plainPath().startsWith(folder.endsWith("/") ? folder : folder + "/");
+  }
+
   private String query() {
     return target.substring(withoutQuery(target).length());
   }

@@ -71,27 +71,6 @@ public final class ValueText {
     };
   }
 
-  /**
-   * Rejects a path or a header to which an optional was added with {@code +}.
-   *
-   * @param place the name of the header, or the path, for messages
-   * @throws InvalidArgumentException if the text has what {@code Optional.toString} returns
-   */
-  public static void requireNoOptional(String text, String place) {
-    if (text.contains("Optional[") || text.contains("Optional.empty")) {
-      throw joinedOptional(place);
-    }
-  }
-
-  /** Returns the error for a text to which an optional was added with {@code +}. */
-  public static InvalidArgumentException joinedOptional(String place) {
-    return new InvalidArgumentException(
-        refusal(
-            "an Optional that was joined to a string",
-            place,
-            "add its value, as with orElseThrow() or json(\"/id\", String.class)"));
-  }
-
   /** Rejects the texts that Java gives an object or a record without a {@code toString}. */
   private static String ownText(Object value, String place) {
     String text = value.toString();

@@ -1,8 +1,8 @@
 package io.orcastrike.http.internal.exchange;
 
+import io.orcastrike.api.internal.JoinGuard;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestHead;
-import io.orcastrike.http.internal.encoding.ValueText;
 import io.orcastrike.http.internal.wire.Origin;
 import java.lang.module.ModuleDescriptor;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ public final class DefaultHeaders {
    * @throws IllegalArgumentException if it cannot be sent, or depends on the request
    */
   public static HeaderField field(String name, String value) {
-    ValueText.requireNoOptional(value, name);
+    JoinGuard.requireNoOptional(value, name);
     HeaderField field = new HeaderField(name, value);
     if (OF_THE_WIRE.stream().anyMatch(field::is) && !field.is("Connection", "keep-alive")) {
       throw new IllegalArgumentException(

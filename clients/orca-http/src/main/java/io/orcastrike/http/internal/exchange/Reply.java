@@ -1,7 +1,5 @@
 package io.orcastrike.http.internal.exchange;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.orcastrike.api.client.ResponseDetails;
 import io.orcastrike.http.internal.encoding.BodyReadings;
 import io.orcastrike.http.internal.encoding.KeptBody;
@@ -16,7 +14,6 @@ import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +32,6 @@ public record Reply(
 
   /** Longer than what a result keeps, so that a secret at the cut-off can still be masked. */
   private static final int MAX_SHOWN = 16 * 1024;
-
-  private static final Pattern PASSWORD_INPUT = Pattern.compile("(?i)type=[\"']?password");
 
   public RedirectStep hop() {
     return request.hop();
@@ -86,13 +81,6 @@ public record Reply(
 
   public boolean isHtml() {
     return header("Content-Type").orElse("").toLowerCase(Locale.ROOT).contains("html");
-  }
-
-  /** Tells whether the body was kept, and is a page with a field for a password. */
-  public boolean asksForPassword() throws IOException {
-    return body != null
-        && isHtml()
-        && PASSWORD_INPUT.matcher(new String(body.bytes(), ISO_8859_1)).find();
   }
 
   /** Decodes the body if it was kept. */

@@ -1,5 +1,7 @@
 package io.orcastrike.http.internal.exchange;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.orcastrike.api.internal.PercentEncoding;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestAddress;
@@ -42,6 +44,16 @@ public record Request(
   /** Returns the value of a header; null if there is none. */
   public @Nullable String header(String name) {
     return DefaultHeaders.first(headers, name);
+  }
+
+  /** Returns the body, or the parts of a form, unless it is a file, a stream or binary. */
+  public List<String> texts() {
+    return (body instanceof CallBody.Multipart form
+            ? form.pieces().stream()
+            : Stream.ofNullable(body))
+        .map(each -> each instanceof CallBody.Bytes(byte[] bytes) ? new String(bytes, UTF_8) : "")
+        .filter(text -> !text.isEmpty() && text.indexOf(0) < 0)
+        .toList();
   }
 
   /** Tells whether it goes to the origin that the client's credentials are for. */

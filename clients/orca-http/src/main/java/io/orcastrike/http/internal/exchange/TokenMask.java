@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
 import io.orcastrike.api.internal.PercentEncoding;
-import io.orcastrike.api.internal.SecretNames;
 import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.html.PageContext;
@@ -43,10 +42,6 @@ public record TokenMask(
 
   /** A cookie's value that may be a session, unlike a word or the path of a page to return to. */
   private static final Pattern SESSION = Pattern.compile("(?!/)(?:(?=.*\\d).{8,}|.{16,})");
-
-  /** The name of a field in a multipart form, or else in any other form, JSON or GraphQL. */
-  private static final Pattern FIELD =
-      Pattern.compile("(?<=name=\")[^\"]{1,64}|[\\w%$.-]{1,64}+(?=\"?\\s*[=:])");
 
   /** Returns the mask of a call that has no tokens yet. */
   public static TokenMask of(UnaryOperator<String> secrets) {
@@ -170,11 +165,6 @@ public record TokenMask(
 
   private static boolean isToken(String[] parameter) {
     return Tokens.isSecret(parameter[0], parameter.length > 1 ? parameter[1] : "");
-  }
-
-  /** Tells whether the start of a body has a field for a password. */
-  public static boolean hasPassword(@Nullable RequestBody body) {
-    return FIELD.matcher(start(body)).results().anyMatch(it -> SecretNames.isPassword(it.group()));
   }
 
   /**

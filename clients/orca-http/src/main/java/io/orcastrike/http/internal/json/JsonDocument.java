@@ -29,6 +29,7 @@ public final class JsonDocument {
   private final byte[] body;
   private final Value root;
   private int notes;
+  private volatile boolean isValid;
 
   /** Wraps a text, which must not change afterwards. */
   public JsonDocument(byte[] body) {
@@ -93,6 +94,18 @@ public final class JsonDocument {
     // A number that stands alone must not be followed by a comma.
     int length = in.currentToken().isNumeric() ? in.getTextLength() : body.length - start;
     return new Source(body, start, length, false);
+  }
+
+  /**
+   * Reads the whole text, once.
+   *
+   * @throws JsonException if it is not one JSON value
+   */
+  public void requireValid() {
+    if (!isValid) {
+      find("", (in, _, _) -> in.skipChildren());
+      isValid = true;
+    }
   }
 
   /** Tells whether a pointer without a wildcard leads to a value other than null. */

@@ -18,7 +18,10 @@ public final class JsonException extends RuntimeException {
     JsonLocation at = e.getLocation();
     String where =
         at == null ? "" : " at line %s, column %s".formatted(at.getLineNr(), at.getColumnNr());
-    return new JsonException("", "invalid JSON body: " + e.getOriginalMessage() + where);
+    // Jackson adds where an unclosed value began, in words about its own settings.
+    String reason =
+        e.getOriginalMessage().replaceFirst(" \\((start marker at|for \\w+ starting at) .*", "");
+    return new JsonException("", "invalid JSON body: " + reason + where);
   }
 
   static JsonException ofKey(Object key) {

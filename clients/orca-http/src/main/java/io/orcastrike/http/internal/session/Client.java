@@ -2,12 +2,12 @@ package io.orcastrike.http.internal.session;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.Traffic;
+import io.orcastrike.api.internal.JoinGuard;
 import io.orcastrike.api.internal.PathIds;
 import io.orcastrike.http.internal.encoding.BoundedCache;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.exchange.BodyFiles;
 import io.orcastrike.http.internal.exchange.Reply;
-import io.orcastrike.http.internal.exchange.Request;
 import io.orcastrike.http.internal.exchange.Route;
 import io.orcastrike.http.internal.exchange.TokenMask;
 import io.orcastrike.http.internal.json.JsonTemplates;
@@ -31,7 +31,7 @@ import java.util.function.UnaryOperator;
  */
 public final class Client implements AutoCloseable {
   /** The longest path or step name that is cached. Links and forms come from the target. */
-  private static final int MAX_CACHED = 2_000;
+  static final int MAX_CACHED = 2_000;
 
   private final HttpSettings settings;
   private final WireClient wire;
@@ -43,7 +43,8 @@ public final class Client implements AutoCloseable {
   private final JsonTemplates templates = new JsonTemplates();
   private final BoundedCache<Route.Key, Route> routes = new BoundedCache<>(this::newRoute);
   private final Map<String, String> destinations = new ConcurrentHashMap<>();
-  private final Map<String, Boolean> sendsPassword = new ConcurrentHashMap<>();
+  private final LoginPages loginPages = new LoginPages();
+  private final JoinGuard joinGuard;
 
   /** The pool for users that have no connections of their own. */
   private final Connections shared;
@@ -53,7 +54,14 @@ public final class Client implements AutoCloseable {
 
   /** Creates a client that connects to any origin, and reports to no drone. */
   public Client(HttpSettings settings) {
-    this(settings, _ -> {}, () -> {}, (_, _) -> {}, _ -> {}, UnaryOperator.identity());
+    this(
+        settings,
+        _ -> {},
+        () -> {},
+        (_, _) -> {},
+        _ -> {},
+        UnaryOperator.identity(),
+        JoinGuard.WITHOUT_DRONE);
   }
 
   /**
@@ -69,13 +77,15 @@ public final class Client implements AutoCloseable {
       Runnable onFallback,
       ObjLongConsumer<String> counters,
       Consumer<String> warnings,
-      UnaryOperator<String> secrets) {
+      UnaryOperator<String> secrets,
+      JoinGuard joinGuard) {
     WireClient.Http2 http2 =
         settings.http2()
             ? new WireClient.Http2(Http2Engine.create(), settings.origin(), onFallback)
             : null;
     this.settings = settings;
     this.counters = counters;
+    this.joinGuard = joinGuard;
     this.mask = TokenMask.of(secrets);
     this.tokens = new ClientTokens(warnings);
     this.wire = new WireClient(settings.wire(), permission, http2, warnings);
@@ -109,18 +119,6 @@ public final class Client implements AutoCloseable {
       }
     }
     return masked.equals(path) || PathIds.fold(masked).equals(key) ? path : masked;
-  }
-
-  /** Tells whether the calls of a name send a password. The first one that has a body decides. */
-  public boolean sendsPassword(String name, Request request) {
-    if (request.body() == null) {
-      return false;
-    }
-    Boolean known = sendsPassword.get(name);
-    if (known != null || sendsPassword.size() >= BoundedCache.MAX_ENTRIES) {
-      return Boolean.TRUE.equals(known);
-    }
-    return sendsPassword.computeIfAbsent(name, _ -> TokenMask.hasPassword(request.body()));
   }
 
   /** Returns the state of an iteration's user, and creates it on first use. */
@@ -178,6 +176,14 @@ public final class Client implements AutoCloseable {
 
   TokenMask mask() {
     return mask;
+  }
+
+  public LoginPages loginPages() {
+    return loginPages;
+  }
+
+  public JoinGuard joinGuard() {
+    return joinGuard;
   }
 
   public ClientTokens tokens() {

@@ -56,7 +56,7 @@ public final class Network implements Exchange {
     this.session = session;
     this.settings = session.settings();
     this.sums = sums;
-    this.iteration = session.isMeasured() ? ClientIteration.of(session.iteration()) : null;
+    this.iteration = session.recorder();
   }
 
   /** Leaves a login in the middle of the call out of the call's timeout. */

@@ -61,6 +61,11 @@ public final class Session {
     return iteration;
   }
 
+  /** Returns what the iteration offers to clients; null outside the load. */
+  public @Nullable ClientIteration recorder() {
+    return iteration == null ? null : ClientIteration.of(iteration);
+  }
+
   /** Returns the session of the same user with a client that may be another. */
   Session with(Client other) {
     if (other.equals(client)) {

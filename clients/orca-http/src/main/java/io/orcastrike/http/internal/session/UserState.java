@@ -26,19 +26,7 @@ public final class UserState implements AutoCloseable {
   private final CookieJar cookies = new CookieJar(InstantSource.system());
   private final AtomicReference<DefaultHeaders> headers;
   private volatile List<RecentToken> tokens = List.of();
-  private volatile @Nullable SentPassword sentPassword;
-  private volatile @Nullable RequestAddress page;
-
-  /**
-   * A call that sent a password.
-   *
-   * @param form the paths of its form, if it was refused; otherwise none
-   */
-  public record SentPassword(String step, List<String> form) {
-    public boolean wasRefused() {
-      return !form.isEmpty();
-    }
-  }
+  private volatile @Nullable RequestAddress redirect;
 
   UserState(@Nullable Connections own, DefaultHeaders headers) {
     this.own = own;
@@ -67,22 +55,13 @@ public final class UserState implements AutoCloseable {
     return cookies;
   }
 
-  /** Returns the user's last login; null if there was none. */
-  public @Nullable SentPassword sentPassword() {
-    return sentPassword;
+  /** Returns where the user's last call was redirected to, if that was a read; otherwise null. */
+  public @Nullable RequestAddress redirect() {
+    return redirect;
   }
 
-  public void sentPassword(SentPassword login) {
-    sentPassword = login;
-  }
-
-  /** Returns where the user's last call ended; null if that is unknown. */
-  public @Nullable RequestAddress page() {
-    return page;
-  }
-
-  public void page(RequestAddress address) {
-    page = address;
+  public void redirect(@Nullable RequestAddress to) {
+    redirect = to;
   }
 
   /** Returns the user's last tokens, the newest first. */

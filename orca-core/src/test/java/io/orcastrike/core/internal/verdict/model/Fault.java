@@ -32,11 +32,7 @@ record Fault(Type type, String step, double from, double to, double amount) {
     /** Jobs are accepted and never finished, so polls do not end. */
     LOST_JOBS,
     /** Answers have the wrong content. */
-    WRONG_ANSWERS,
-    /**
-     * Requests are redirected to the login page. It is never drawn, so that seeds keep their runs.
-     */
-    EXPIRED_SESSIONS
+    WRONG_ANSWERS
   }
 
   /** Draws a fault. A target that is evenly slow from the start is not one: nobody could tell. */

@@ -37,19 +37,15 @@ record History(List<Call> calls, List<Drop> drops, List<Pause> pauses) {
     /** It took at least 2 s and four times as long as usual. */
     SLOW,
     /** It got a wrong answer, or its job was lost. */
-    WRONG,
-    /** It ended at the login page. */
-    REDIRECTED
+    WRONG
   }
 
   /**
    * An iteration that began.
    *
    * @param user the number of its user or arrival
-   * @param isFirst whether it is of a looping user who has completed none
    */
-  record Trip(
-      Load load, Journey journey, int user, int drone, double due, double start, boolean isFirst) {}
+  record Trip(Load load, Journey journey, int user, int drone, double due, double start) {}
 
   /**
    * A request, group or iteration that ended or was cut off.
@@ -78,10 +74,6 @@ record History(List<Call> calls, List<Drop> drops, List<Pause> pauses) {
 
     boolean isWarmUp() {
       return (type == Type.ITERATION ? end : begin) < trip.load.warmUpEnd();
-    }
-
-    boolean isFirstVisit() {
-      return trip.isFirst && lap == trip.start;
     }
 
     boolean isRequest() {

@@ -36,16 +36,6 @@ class JudgeTest {
   }
 
   @ParameterizedTest
-  @MethodSource("seeds")
-  @Tag("slow")
-  void givesTheRightVerdictOnExpiredSessions(long seed) {
-    ModelRun run = ModelRun.withExpiredSessions(seed);
-    Judge.Finding finding = Judge.of(run, run.report());
-
-    assertThat(finding.problem()).as("%s", finding.description()).isEmpty();
-  }
-
-  @ParameterizedTest
   @ValueSource(longs = {88, 1077})
   @Tag("slow")
   void warnsOfAPollThatTimesOutAlthoughItsRequestsSucceed(long seed) {

@@ -49,19 +49,6 @@ public final class ModelRun {
     return new ModelRun(seed, (_, drawn) -> drawn);
   }
 
-  /** Draws a run whose sessions expire at some tenth of its length. */
-  static ModelRun withExpiredSessions(long seed) {
-    return new ModelRun(
-        seed,
-        (design, _) ->
-            new Fault(
-                Fault.Type.EXPIRED_SESSIONS,
-                "",
-                design.end() * (seed % 10) / 10,
-                Double.POSITIVE_INFINITY,
-                0));
-  }
-
   /** Returns Orca's report of this run, if its plan had any further thresholds. */
   public RunReport report(Threshold... added) {
     return new Replay(plan(added), design, history, generator).report();

@@ -3,9 +3,7 @@ package io.orcastrike.core.internal.verdict.model;
 import io.orcastrike.core.internal.leader.RunResults;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
-import io.orcastrike.core.internal.metrics.Redirect;
 import io.orcastrike.core.internal.metrics.Reply;
-import io.orcastrike.core.internal.recorder.LastLogin;
 import io.orcastrike.core.internal.recorder.MeasuredPeriod;
 import io.orcastrike.core.internal.recorder.MetricsRecorder;
 import io.orcastrike.core.internal.recorder.ScenarioRecorder;
@@ -313,13 +311,7 @@ final class Replay {
       ScenarioRecorder.Step step =
           scenario.step(
               group.isEmpty() ? null : scenario.step(null, group, null), call.name(), null);
-      Redirect to = call.harm() == History.Harm.REDIRECTED ? new Redirect("/login", false) : null;
-      scenario.recordRequest(step, recorded(call), new Reply("", 0, 0, false, to), LastLogin.NONE);
-      if (call.succeeded() && to == null) {
-        step.streak().served(nanos(call.begin()), LastLogin.NONE, call.isFirstVisit());
-      } else if (call.succeeded()) {
-        step.streak().redirected(to.path(), LastLogin.NONE, nanos(call.lap()), nanos(call.end()));
-      }
+      scenario.recordRequest(step, recorded(call), Reply.NONE);
       if (call.failed()) {
         recordError(scenario, step, call);
       }

@@ -136,8 +136,7 @@ final class Simulation {
         history.drops().add(new History.Drop(load, drone, due, now, !isLate));
       } else {
         inFlight[drone]++;
-        new Walk(this, number, false, due, load.end(), randomOf(number), _ -> inFlight[drone]--)
-            .begin();
+        new Walk(this, number, due, load.end(), randomOf(number), _ -> inFlight[drone]--).begin();
       }
     }
 
@@ -161,14 +160,13 @@ final class Simulation {
         double first = load.start() + joins[i] + curve.firstWait(i, nanos(joins[i])) / 1e9;
         at(
             generator.sleep(user % design.drones(), first, noise),
-            () -> takeTurn(user, true, leaves[user], randomOf(user)));
+            () -> takeTurn(user, leaves[user], randomOf(user)));
       }
     }
 
-    private void takeTurn(int user, boolean isFirst, double leaves, SplittableRandom random) {
+    private void takeTurn(int user, double leaves, SplittableRandom random) {
       if (now < leaves) {
-        new Walk(this, user, isFirst, now, leaves, random.split(), walk -> awaitTurn(walk, random))
-            .begin();
+        new Walk(this, user, now, leaves, random.split(), walk -> awaitTurn(walk, random)).begin();
       }
     }
 
@@ -180,7 +178,7 @@ final class Simulation {
       double until = Math.min(turn, last.leaves);
       at(
           until > now ? last.pauseUntil(until, waits) : now,
-          () -> takeTurn(last.trip.user(), last.trip.isFirst() && last.threw, last.leaves, random));
+          () -> takeTurn(last.trip.user(), last.leaves, random));
     }
   }
 
@@ -216,14 +214,13 @@ final class Simulation {
     Walk(
         Driver driver,
         int user,
-        boolean isFirst,
         double due,
         double leaves,
         RandomGenerator random,
         Consumer<Walk> whenEnded) {
       Design.Journey journey = Design.oneOf(random, driver.load.journeys());
       Grace usual = driver.schedule.grace();
-      this.trip = new Trip(driver.load, journey, user, user % design.drones(), due, now, isFirst);
+      this.trip = new Trip(driver.load, journey, user, user % design.drones(), due, now);
       this.grace = leaves < driver.load.end() ? usual.inRampDown() : usual;
       this.leaves = leaves;
       this.random = random;
@@ -288,7 +285,7 @@ final class Simulation {
           random.nextDouble() < (is(Fault.Type.ERRORS) ? fault.amount() : design.errors());
       Harm harm = delay == 0 ? Harm.NONE : Harm.DELAYED;
       harm = delay >= Math.max(2, 3 * step().median()) ? Harm.SLOW : harm;
-      harm = is(Fault.Type.EXPIRED_SESSIONS) ? Harm.REDIRECTED : harm;
+
       request = new Open(begin, is(Fault.Type.WRONG_ANSWERS) ? Harm.WRONG : harm);
 
       double deadline = design.timeout() == 0 ? Double.POSITIVE_INFINITY : now + design.timeout();

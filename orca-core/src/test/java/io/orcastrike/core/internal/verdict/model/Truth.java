@@ -507,28 +507,6 @@ final class Truth {
           && !mayHang(calls, from);
     }
 
-    /** Tells whether a request was served at first, and then only redirected on every drone. */
-    private boolean hasExpired(Load load, List<Call> calls) {
-      List<Call> served = only(calls, call -> call.harm() != Harm.REDIRECTED);
-      double last = served.stream().mapToDouble(Call::begin).max().orElse(0);
-      List<Call> later = only(calls, call -> call.harm() == Harm.REDIRECTED && call.end() > last);
-      List<List<Call>> byDrone = by(later, call -> "drone " + call.trip().drone());
-      if (served.stream().allMatch(Call::isFirstVisit)
-          || later.size() < MIN_CASES
-          || later.stream().allMatch(Call::isWarmUp)
-          || byDrone.size() < by(calls, call -> "drone " + call.trip().drone()).size()) {
-        return false;
-      }
-      double from = byDrone.stream().mapToDouble(its -> its.getFirst().end()).max().orElseThrow();
-      double to =
-          later.stream()
-              .filter(call -> isHarsh || call.lap() >= from)
-              .mapToDouble(Call::end)
-              .max()
-              .orElse(from);
-      return Math.min(to, load.end()) - from >= 5 + blur;
-    }
-
     private boolean mayHang(List<Call> calls, double since) {
       Call first = calls.getFirst();
       return errorLimits(first)
@@ -594,7 +572,7 @@ final class Truth {
           step + " never succeeded",
           onlyFail(only(counted, call -> !mayAlwaysFail(call, namesIt)), min));
       rule(step + " hung", failsForGood(load, calls));
-      rule(step + " expired", hasExpired(load, only(calls, Call::succeeded)));
+
       rule(step + " errors", fail(only(counted, call -> !isLifted(call)), 0.1, min));
 
       // A pass names a request that failed more often than the plan chose.

@@ -108,6 +108,11 @@ public final class CallValues {
     guessed.add(id + " in");
   }
 
+  /** Tells whether a request was redirected to a login page. */
+  public boolean ledToLogin(Exchange request) {
+    return passwords.ledToLogin(request);
+  }
+
   /** Tells whether one of these fields is a password. */
   public boolean hasPassword(List<Field> fields) {
     return fields.stream().map(Field::name).anyMatch(passwords::isPassword);

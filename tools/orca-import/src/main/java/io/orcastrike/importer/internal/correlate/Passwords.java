@@ -2,12 +2,14 @@ package io.orcastrike.importer.internal.correlate;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.orcastrike.api.internal.LoginWords;
 import io.orcastrike.api.internal.SecretNames;
 import io.orcastrike.importer.internal.code.Expression;
 import io.orcastrike.importer.internal.code.Symbol;
 import io.orcastrike.importer.internal.read.Exchange;
 import io.orcastrike.importer.internal.read.Field;
 import io.orcastrike.importer.internal.read.JsonScalars;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
@@ -26,14 +28,20 @@ final class Passwords {
   private final List<Field> sent = new ArrayList<>();
   private final List<Exchange> logins = new ArrayList<>();
 
+  /** The paths to which a login went, or at which it began. */
+  private final Set<String> loginPaths = new HashSet<>();
+
   Passwords(List<Exchange> exchanges, Variables variables) {
     this.variables = variables;
     exchanges.forEach(each -> inputNames.addAll(each.passwordInputs()));
     exchanges.forEach(each -> userInputNames.addAll(each.userInputs()));
+    String before = "";
     for (Exchange each : exchanges) {
       if (sent.addAll(fields(each).stream().filter(field -> isPassword(field.name())).toList())) {
         logins.add(each);
+        loginPaths.addAll(List.of(before, each.uri().getPath()));
       }
+      before = each.location().orElse(each.finalUri()).getPath();
     }
   }
 
@@ -44,6 +52,15 @@ final class Passwords {
   /** Returns the requests that have a password in their body. */
   List<Exchange> logins() {
     return logins;
+  }
+
+  /** Tells whether a request was redirected to what the client may take for a login page. */
+  boolean ledToLogin(Exchange request) {
+    URI end = request.location().orElse(request.finalUri());
+    return !end.equals(request.uri())
+        && (!request.passwordInputs().isEmpty()
+            || loginPaths.contains(end.getPath())
+            || LoginWords.isPage(end.getPath().replaceFirst(";.*", "")));
   }
 
   /** Tells whether a field is named like a password, or like a password input of any page. */

@@ -144,6 +144,11 @@ final class CallWriter {
     } else if (location.isPresent() && exchange.finalUri().equals(exchange.uri())) {
       options.add(call("redirects", number(0)));
     }
+    // A write requires its redirect. A read is not redirected if its user is still logged in.
+    boolean isAccepted = location.filter(to -> !visit.includes(to)).isPresent();
+    if (checks.isEmpty() && !isAccepted && values.ledToLogin(exchange)) {
+      options.add(call("acceptStatus", new Numeral(302, "led to a login page in the recording")));
+    }
     return options;
   }
 
