@@ -87,7 +87,8 @@ public final class GrpcBuilder {
 
   /**
    * Sets the deadline of calls and whole streams whose stub has none; 30 s by default. On a {@link
-   * GrpcStream}, it limits only opening and each send.
+   * GrpcStream}, it limits only opening, each send, and the wait for the status after {@link
+   * GrpcStream#halfClose}.
    *
    * @throws IllegalArgumentException if it is not positive
    */

@@ -1,6 +1,7 @@
 package io.orcastrike.grpc;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.grpc.CallOptions;
@@ -44,9 +45,9 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>OK and the {@linkplain GrpcChannel#expect expected} codes end it normally; any other status is
- * a loss. Closing cancels it, but first waits up to a second for the status if nothing has arrived
- * since the last message was sent. Of the messages that no wait has taken, the newest 1,000 are
- * kept, up to 1 MiB.
+ * a loss. Closing cancels it, but first waits for the status: after {@link #halfClose} as described
+ * there, and otherwise up to a second if nothing has arrived since the last message was sent. Of
+ * the messages that no wait has taken, the newest 1,000 are kept, up to 1 MiB.
  *
  * <p>Safe for use by many threads, if one at a time sends.
  *
@@ -63,6 +64,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
   private final CallSettings settings;
   private final SizingMarshaller<Q, R> sizes;
   private final Throwable origin = new Throwable();
+  private final Arrivals arrivals = new Arrivals();
   private final long due;
 
   /** Its own lock, since closing may coincide with sending. */
@@ -79,8 +81,11 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
 
   private volatile Metadata trailers = new Metadata();
 
-  /** When the reply to an upload arrived. */
+  /** When the last message arrived. */
   private volatile @Nullable Long repliedAt;
+
+  /** When the test called {@link #halfClose}; null unless it counts on a status. */
+  private volatile @Nullable Long statusAskedAt;
 
   private volatile boolean halfClosed;
   private volatile boolean inFirstIteration = true;
@@ -124,7 +129,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
     state.onClose(this::cancel);
     ClientIteration.of(state.iteration()).onEnd(this::leaveFirstIteration);
     connection.started(state.iteration());
-    call.start(new Arrivals(), headers);
+    call.start(arrivals, headers);
     call.request(1);
     boolean inTime = await(() -> recorder != null || refusal != null);
     tracer.reportWait(opening);
@@ -143,7 +148,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
       connection.feeds().opened(method);
     }
     if (onlyRequest != null && write(onlyRequest)) {
-      halfClose();
+      endSending();
     }
     return this;
   }
@@ -188,10 +193,22 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
   }
 
   /**
-   * Tells the server that no more messages will be sent. The server's messages still arrive, and
-   * closing first waits a second for its status.
+   * Tells the server that no more messages will be sent. The server's messages still arrive.
+   *
+   * <p>Closing then waits for the status. If the server sends neither that nor a message for the
+   * client's {@linkplain GrpcBuilder#deadline deadline}, the stream fails with DEADLINE_EXCEEDED.
+   * If messages still arrive when the deadline has passed, the stream is a feed, and is cancelled
+   * with a warning. Closing waits only a second if the test {@linkplain GrpcChannel#expect expects}
+   * CANCELLED, has {@linkplain #hold held} the stream, or has had a wait fail.
    */
   public void halfClose() {
+    if (!halfClosed && !settings.isSuccess(TimedCall.UNANSWERED)) {
+      statusAskedAt = System.nanoTime();
+    }
+    endSending();
+  }
+
+  private void endSending() {
     leaveOutPauses();
     synchronized (call) {
       if (isWritable() && !halfClosed) {
@@ -217,11 +234,11 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
   }
 
   private boolean await(BooleanSupplier condition) throws InterruptedException {
-    return await(condition, settings.deadline());
+    return await(condition, NANOSECONDS.convert(settings.deadline()));
   }
 
-  private boolean await(BooleanSupplier condition, Duration max) throws InterruptedException {
-    long end = System.nanoTime() + NANOSECONDS.convert(max);
+  private boolean await(BooleanSupplier condition, long nanos) throws InterruptedException {
+    long end = System.nanoTime() + nanos;
     changed.drainPermits();
     while (!condition.getAsBoolean()) {
       if (!changed.tryAcquire(end - System.nanoTime(), NANOSECONDS)) {
@@ -248,6 +265,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
 
   @Override
   public void hold() throws IOException, InterruptedException {
+    statusAskedAt = null;
     state.hold();
   }
 
@@ -276,24 +294,56 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
     if ((halfClosed || unanswered) && !method.getType().clientSendsOneMessage()) {
       // A server that answers only once would take half of an upload for all of it.
       if (!isUpload() && !Thread.currentThread().isInterrupted()) {
-        halfClose();
+        endSending();
       }
       awaitEnd();
     }
   }
 
   private void awaitEnd() {
+    long begin = System.nanoTime();
     try {
-      OpenCalls.awaitStatus(nanos -> await(() -> !state.isOpen(), Duration.ofNanos(nanos)));
+      do {
+        OpenCalls.awaitStatus(nanos -> await(() -> !state.isOpen(), nanos));
+      } while (isOpen() && keepsWaiting(begin));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
 
+  /**
+   * Decides on a stream that has no status yet, and fails it if that is overdue. Only a message
+   * after both the deadline and the start of the wait shows a feed, since a server may acknowledge
+   * or report progress before it fails. So the wait lasts for about two deadlines at most.
+   */
+  private boolean keepsWaiting(long begin) {
+    Long asked = statusAskedAt;
+    if (asked == null) {
+      return false;
+    }
+    long limit = NANOSECONDS.convert(settings.deadline());
+    long last = asked + Math.max(0, requireNonNullElse(repliedAt, asked) - asked);
+    if (!isUpload() && last - asked >= limit && last - begin >= 0) {
+      connection.feeds().neverEnded(method);
+      return false;
+    }
+    if (System.nanoTime() - last >= limit) {
+      arrivals.end(
+          Status.DEADLINE_EXCEEDED.withDescription(
+              "no status or message for %s after halfClose(); if that is normal, expect(CANCELLED)"
+                  .formatted(Formats.duration(settings.deadline()))));
+      return false;
+    }
+    ClientIteration.of(state.iteration())
+        .request(settings.stepOf(method))
+        .mayWait(Duration.ofNanos(last - begin).plus(settings.deadline()));
+    return true;
+  }
+
   /** Counts the request, if the server's status has not done so. */
   private void endRequest() {
     Long replied = repliedAt;
-    if (replied != null) {
+    if (isUpload() && replied != null) {
       request.ended(Status.OK, replied, null);
     } else if (isUpload() && isOpen() && state.isClosing()) {
       Status status = TimedCall.UNANSWERED;
@@ -331,18 +381,23 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
 
     @Override
     protected R measure(ClientRequest own, Duration limit, Callable<R> wait) throws Exception {
-      if (isUpload() && inFirstIteration) {
-        return finishUpload(limit, wait);
+      try {
+        return isUpload() && inFirstIteration
+            ? finishUpload(limit, wait)
+            : own.run(() -> withStatus(own, wait));
+      } catch (Exception e) {
+        statusAskedAt = null; // one hang is one failure, and one wait
+        throw e;
       }
-      return own.run(
-          () -> {
-            try {
-              return wait.call();
-            } catch (CallFailure e) {
-              own.responded(Status.fromCodeValue(e.status()).getCode().name(), 0, 0);
-              throw e;
-            }
-          });
+    }
+
+    private R withStatus(ClientRequest own, Callable<R> wait) throws Exception {
+      try {
+        return wait.call();
+      } catch (CallFailure e) {
+        own.responded(Status.fromCodeValue(e.status()).getCode().name(), 0, 0);
+        throw e;
+      }
     }
 
     private R finishUpload(Duration limit, Callable<R> wait) throws Exception {
@@ -393,9 +448,8 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
     public void onMessage(R content) {
       Message<R> message = sizes.arrived(content);
       unanswered = false;
-      if (isUpload()) {
-        repliedAt = message.arrived();
-      } else {
+      repliedAt = message.arrived();
+      if (!isUpload()) {
         request.accepted();
       }
       opened().received(message.arrived());

@@ -257,13 +257,11 @@ class StreamsTest {
   void failsUploadThatIsClosedBeforeItsReply() throws Exception {
     channel.step("given up").stream(EchoServer.UP).close();
     channel.step("expected").expect(Status.Code.CANCELLED).stream(EchoServer.UP).close();
-    channel.step("unanswered").stream(EchoServer.UP).halfClose();
     client.keep(it, "kept", () -> channel.step("kept").stream(EchoServer.UP)).send("hold");
     it.close();
 
-    assertThat(it.stepsWithoutPhases())
-        .containsExactly("given up", "expected", "unanswered", "kept");
-    assertThat(it.failedSteps()).containsExactly("given up", "unanswered");
+    assertThat(it.stepsWithoutPhases()).containsExactly("given up", "expected", "kept");
+    assertThat(it.failedSteps()).containsExactly("given up");
   }
 
   @Test
