@@ -32,7 +32,8 @@ import java.util.stream.Stream;
  * @param all the figures of the run, or of its excused periods
  * @param errors those that occurred in that time, with the counts of the whole run
  */
-record FailureFigures(Stats all, List<ErrorGroup> errors, List<CheckCount> checks) {
+record FailureFigures(
+    Stats all, List<ErrorGroup> errors, List<CheckCount> checks, FailureKinds names) {
   /** For the requests, and again for the checks. */
   private static final int MAX_ROWS = 4;
 
@@ -46,7 +47,10 @@ record FailureFigures(Stats all, List<ErrorGroup> errors, List<CheckCount> check
   static Figures<Row> of(RunReport report) {
     FailureFigures failures =
         new FailureFigures(
-            report.measured(), new Failures(report).measured().toList(), CheckCount.of(report));
+            report.measured(),
+            new Failures(report).measured().toList(),
+            CheckCount.of(report),
+            FailureKinds.of(report));
     List<Row> rows = failures.rows();
     RequestTotals warmUp = RequestTotals.of(report.warmUp());
     if (warmUp.failed() > 0) {
@@ -66,7 +70,8 @@ record FailureFigures(Stats all, List<ErrorGroup> errors, List<CheckCount> check
         new FailureFigures(
             StatsData.withExcused(StatsData.NONE, report.disruptions()),
             new Failures(report).excused().toList(),
-            CheckCount.excused(report));
+            CheckCount.excused(report),
+            FailureKinds.of(report));
     List<Row> rows = failures.rows();
     // A connection that is lost was mostly opened before the period, so there is no total.
     long lost =
@@ -159,7 +164,7 @@ record FailureFigures(Stats all, List<ErrorGroup> errors, List<CheckCount> check
       if (selected.test(each.key())) {
         String step = each.key().step();
         String group = step.isEmpty() || step.equals(sum.name) ? "" : " in " + quote(step);
-        kinds.merge(kind(each.key()) + group, each.count(), Long::sum);
+        kinds.merge(names.name(each.key()) + group, each.count(), Long::sum);
       }
     }
     long known = kinds.values().stream().mapToLong(Long::longValue).sum();
@@ -170,13 +175,6 @@ record FailureFigures(Stats all, List<ErrorGroup> errors, List<CheckCount> check
     }
     return kinds.entrySet().stream()
         .map(each -> new Row(sum.name + ": " + each.getKey(), each.getValue(), sum.total));
-  }
-
-  /** A response with a status such as 200 failed for another reason. */
-  private static String kind(ErrorKey error) {
-    return error.status() == 0 || (error.status() >= 100 && error.status() < 400)
-        ? error.type().replaceFirst(".*[.$]", "")
-        : "status " + error.status();
   }
 
   private Stream<Row> checkRows() {
