@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 record CallSettings(
     Target target,
     Duration deadline,
+    ReadAhead.Limit buffer,
     boolean traced,
     Metadata headers,
     @Nullable String step,
@@ -45,15 +46,16 @@ record CallSettings(
   }
 
   CallSettings withHeader(String name, String value) {
-    return new CallSettings(target, deadline, traced, with(headers, name, value), step, expected);
+    return new CallSettings(
+        target, deadline, buffer, traced, with(headers, name, value), step, expected);
   }
 
   CallSettings withStep(String name) {
-    return new CallSettings(target, deadline, traced, headers, name, expected);
+    return new CallSettings(target, deadline, buffer, traced, headers, name, expected);
   }
 
   CallSettings withExpected(Set<Status.Code> codes) {
-    return new CallSettings(target, deadline, traced, headers, step, codes);
+    return new CallSettings(target, deadline, buffer, traced, headers, step, codes);
   }
 
   String stepOf(MethodDescriptor<?, ?> method) {

@@ -33,6 +33,7 @@ public final class GrpcBuilder {
   private Consumer<ManagedChannelBuilder<?>> customizer = _ -> {};
   private Metadata headers = new Metadata();
   private Duration deadline = Duration.ofSeconds(30);
+  private ReadAhead.Limit buffer = new ReadAhead.Limit(1_000, 1 << 20);
   private boolean traced;
 
   /** The number of shared channels; 0 for one per user. */
@@ -101,6 +102,21 @@ public final class GrpcBuilder {
   }
 
   /**
+   * Limits the unread messages that each stream keeps; 1,000 messages and 1 MiB by default. Beyond
+   * that, a {@link GrpcStream} drops the oldest, and a stub's stream makes the server wait.
+   *
+   * @throws IllegalArgumentException unless both are positive
+   */
+  public GrpcBuilder buffer(int messages, long bytes) {
+    if (messages < 1 || bytes < 1) {
+      throw new IllegalArgumentException(
+          "buffered messages and bytes must be >= 1, was %s and %s".formatted(messages, bytes));
+    }
+    buffer = new ReadAhead.Limit(messages, bytes);
+    return this;
+  }
+
+  /**
    * Sends a metadata entry with every call, replacing an earlier one of that name.
    *
    * @throws IllegalArgumentException if the name is invalid or the value is not printable ASCII
@@ -139,7 +155,8 @@ public final class GrpcBuilder {
     ClientContext.of(drone).reportTarget("grpc://" + target);
     ClientContext.of(drone)
         .reportSetup("gRPC channels", channels == 0 ? "one per user" : Integer.toString(channels));
-    CallSettings settings = new CallSettings(target, deadline, traced, headers, null, Set.of());
+    CallSettings settings =
+        new CallSettings(target, deadline, buffer, traced, headers, null, Set.of());
     SilentFeeds feeds = new SilentFeeds(ClientContext.of(drone)::warn);
     GrpcClient client =
         drone.closeAtEnd(

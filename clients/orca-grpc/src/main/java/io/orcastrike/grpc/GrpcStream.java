@@ -47,7 +47,8 @@ import org.jspecify.annotations.Nullable;
  * <p>OK and the {@linkplain GrpcChannel#expect expected} codes end it normally; any other status is
  * a loss. Closing cancels it, but first waits for the status: after {@link #halfClose} as described
  * there, and otherwise up to a second if nothing has arrived since the last message was sent. Of
- * the messages that no wait has taken, the newest 1,000 are kept, up to 1 MiB.
+ * the messages that no wait has taken, the newest are kept in a {@linkplain GrpcBuilder#buffer
+ * buffer}.
  *
  * <p>Safe for use by many threads, if one at a time sends.
  *
@@ -117,7 +118,10 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
             iteration,
             StreamRecorder.PROTOCOL,
             "gRPC stream %s at %s".formatted(method.getFullMethodName(), settings.target()),
-            new MessageBuffer<>(ReadAhead.MAX_MESSAGES, ReadAhead.MAX_BYTES));
+            new MessageBuffer<>(
+                settings.buffer().messages(),
+                settings.buffer().bytes(),
+                "raise buffer(...) of the gRPC client, or read the messages sooner"));
   }
 
   /** Starts the call, and waits until it has a place on a connection. */

@@ -8,14 +8,16 @@ package io.orcastrike.grpc;
  * <p>Safe for use by many threads.
  */
 final class ReadAhead {
-  static final int MAX_MESSAGES = 1_000;
-  static final long MAX_BYTES = 1 << 20;
-
+  private final Limit limit;
   private final StreamRecorder recorder;
   private int messages;
   private long bytes;
 
-  ReadAhead(StreamRecorder recorder) {
+  /** How much a stream keeps of what the test has not read. */
+  record Limit(int messages, long bytes) {}
+
+  ReadAhead(Limit limit, StreamRecorder recorder) {
+    this.limit = limit;
     this.recorder = recorder;
   }
 
@@ -42,6 +44,6 @@ final class ReadAhead {
   }
 
   private boolean isFull() {
-    return messages >= MAX_MESSAGES || bytes >= MAX_BYTES;
+    return messages >= limit.messages || bytes >= limit.bytes;
   }
 }

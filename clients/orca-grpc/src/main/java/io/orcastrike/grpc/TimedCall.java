@@ -109,7 +109,8 @@ final class TimedCall<Q, R> extends ClientCall<Q, R> {
     recorder.started(headers, connection, tracer);
     if (isStream()) {
       stream = recorder.stream();
-      readAhead = type.serverSendsOneMessage() ? null : new ReadAhead(stream);
+      readAhead =
+          type.serverSendsOneMessage() ? null : new ReadAhead(recorder.settings.buffer(), stream);
     }
     if (!isBlockingUnary()) {
       calls.add(this);

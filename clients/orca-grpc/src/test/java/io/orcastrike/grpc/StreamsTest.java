@@ -204,6 +204,41 @@ class StreamsTest {
   }
 
   @Test
+  void namesTheBufferIfAStreamEndsNormallyAfterDrops() throws Exception {
+    assertThatThrownBy(() -> awaitFirstOfBurst(channel, "OK"))
+        .isInstanceOf(ClientLimitTimeoutException.class)
+        .hasMessageContaining("ended normally, but Orca's full buffer dropped messages")
+        .hasMessageContaining("raise buffer(...)");
+  }
+
+  @Test
+  void reportsAnErrorStatusDespiteDrops() {
+    assertThatThrownBy(() -> awaitFirstOfBurst(channel, "INTERNAL"))
+        .hasMessageStartingWith("INTERNAL");
+  }
+
+  @Test
+  void reportsAnEarlyEndIfNothingWasDropped() {
+    assertThatThrownBy(() -> channel.stream(DOWN, "a OK").step("z").await("z"::equals))
+        .hasMessageEndingWith("the server has ended the stream");
+  }
+
+  @Test
+  void keepsABurstInALargerBuffer() throws Exception {
+    try (GrpcClient roomy = to(server).buffer(1_500, 1 << 20).open(drone)) {
+      awaitFirstOfBurst(roomy.channel(it), "OK");
+    }
+    assertThat(count("dropped")).isZero();
+    assertThatThrownBy(() -> to(server).buffer(0, 1)).isInstanceOf(IllegalArgumentException.class);
+  }
+
+  private static void awaitFirstOfBurst(GrpcChannel channel, String status) throws Exception {
+    var rows = channel.stream(DOWN, "first " + "a ".repeat(1_499) + status);
+    until(() -> !rows.isOpen());
+    rows.step("first").await("first"::equals);
+  }
+
+  @Test
   void readsOnWhileTriggerRunsWithFullBuffer() throws Exception {
     GrpcStream<String, String> chat = channel.stream(BOTH);
     exchange(chat, 1_000);

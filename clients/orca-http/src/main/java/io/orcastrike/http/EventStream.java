@@ -233,7 +233,10 @@ public final class EventStream implements Conversation<EventStream.Event> {
   public Event next() throws IOException, InterruptedException {
     Event event = source.oldest(true);
     if (event == null) {
-      throw new NoSuchElementException(source.described("has ended"));
+      var buffer = state().buffer();
+      throw new NoSuchElementException(
+          source.described("has ended"),
+          buffer.hasDropped() ? buffer.overflow("Orca's full buffer dropped events") : null);
     }
     ClientIteration.of(state().iteration()).exchange(event::toString);
     return event;

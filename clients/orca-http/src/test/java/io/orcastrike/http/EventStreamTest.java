@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -360,8 +361,17 @@ class EventStreamTest {
     EventStream stream = events("/s");
     awaitNoReader();
     assertThat(stream.next().id()).isEqualTo("3");
-    assertThat(all(stream)).hasSize(8);
+    for (int i = 0; i < 8; i++) {
+      stream.next();
+    }
     assertThat(it.counters()).containsEntry("sse messages dropped", 3L);
+    assertThatThrownBy(stream::next)
+        .isInstanceOf(NoSuchElementException.class)
+        .rootCause()
+        .hasMessageContaining("buffer dropped events; raise maxBody(...)");
+    assertThatThrownBy(() -> stream.step("first").await(event -> event.id().equals("0")))
+        .hasMessageContaining("ended normally (events: 12), but Orca's full buffer dropped")
+        .hasMessageContaining("raise maxBody(...)");
   }
 
   /** Returns twelve events, of which nine fit into the buffer. */

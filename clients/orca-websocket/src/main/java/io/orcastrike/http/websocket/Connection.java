@@ -108,7 +108,11 @@ final class Connection implements WebSocketChannel.Events {
     this.channel = channel;
     this.settings = settings;
     this.open = open;
-    var buffer = new MessageBuffer<Object>(settings.bufferMessages(), settings.bufferBytes());
+    var buffer =
+        new MessageBuffer<Object>(
+            settings.bufferMessages(),
+            settings.bufferBytes(),
+            "raise buffer(...), or give other messages to a listener");
     this.state = new ConversationState<>(iteration, "websocket", mask.apply(name), buffer);
   }
 

@@ -292,7 +292,6 @@ public final class WebSocket implements Conversation<String> {
     private Step(String name) {
       wait =
           new MessageWait<>(connection.state, name, message -> connection.mask.apply(show(message)))
-              .ifDropped("raise buffer(...), or give other messages to a listener")
               .timeout(connection.settings.timeout());
     }
 

@@ -219,6 +219,23 @@ class WebSocketTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void namesTheBufferOnlyIfTheEndAfterDropsIsNormal(boolean isNormal) throws Exception {
+    WebSockets.Builder builder = WebSockets.builder().buffer(2, 1_000);
+    try (Client client =
+        new Client(server.url(), isNormal ? builder.acceptCloseCodes(4001) : builder)) {
+      WebSocket chat = client.open("/chat");
+      chat.send("three");
+      chat.send("fail");
+      until(() -> !chat.isOpen());
+
+      assertThatThrownBy(() -> chat.step("old").await("a1"::equals))
+          .hasMessageContaining(
+              isNormal ? "might have matched; raise buffer(...)" : "by the server with code 4001");
+    }
+  }
+
   @Test
   void waitSeesAllOfABurstThatExceedsTheBuffer() throws Exception {
     try (Client client = new Client(server.url(), WebSockets.builder().buffer(2, 1_000));

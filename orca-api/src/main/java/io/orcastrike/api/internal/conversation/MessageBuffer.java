@@ -1,6 +1,7 @@
 package io.orcastrike.api.internal.conversation;
 
 import io.orcastrike.api.Wait;
+import io.orcastrike.api.internal.ClientLimitTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class MessageBuffer<M> {
   private final int maxMessages;
   private final long maxBytes;
+  private final String remedy;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final Condition room = lock.newCondition();
@@ -30,7 +32,7 @@ public final class MessageBuffer<M> {
 
   private final List<Cursor> cursors = new ArrayList<>();
   private long added;
-  private long lastDropped;
+  private volatile long lastDropped;
   private long bytes;
   private boolean ended;
   private boolean discarding;
@@ -68,13 +70,16 @@ public final class MessageBuffer<M> {
           });
     }
 
-    /** Tells whether a message was dropped before this wait had tested it. */
+    /** Tells whether a message was dropped before this wait, on its own thread, had tested it. */
     boolean hasMissed() {
-      lock.lock();
-      try {
-        return missed || lastDropped > tested;
-      } finally {
-        lock.unlock();
+      return missed || lastDropped > tested;
+    }
+
+    /** Throws if a message was dropped before this wait had tested it. */
+    public void requireNoneMissed(String outcome) throws ClientLimitTimeoutException {
+      if (hasMissed()) {
+        throw overflow(
+            outcome + ", but Orca's full buffer dropped messages that might have matched");
       }
     }
 
@@ -122,10 +127,25 @@ public final class MessageBuffer<M> {
     }
   }
 
-  /** Creates an empty buffer. */
-  public MessageBuffer(int maxMessages, long maxBytes) {
+  /**
+   * Creates an empty buffer.
+   *
+   * @param remedy tells the test's author how to enlarge it
+   */
+  public MessageBuffer(int maxMessages, long maxBytes, String remedy) {
     this.maxMessages = maxMessages;
     this.maxBytes = maxBytes;
+    this.remedy = remedy;
+  }
+
+  /** Tells whether any message was dropped. */
+  public boolean hasDropped() {
+    return lastDropped > 0;
+  }
+
+  /** Returns an error for a lack of room, which reports do not blame on the server. */
+  public ClientLimitTimeoutException overflow(String problem) {
+    return new ClientLimitTimeoutException(problem + "; " + remedy);
   }
 
   /** Adds a message, or returns false if the buffer is full. Never waits. */

@@ -5,7 +5,6 @@ import io.orcastrike.api.Wait;
 import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ClientRequest;
-import io.orcastrike.api.internal.ClientLimitTimeoutException;
 import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.WaitTimeoutException;
 import io.orcastrike.api.internal.WaitTimes;
@@ -33,7 +32,6 @@ public class MessageWait<M> implements Wait<M> {
   private final List<Iteration.Action> triggers = new ArrayList<>(1);
   private Duration timeout = WaitTimes.DEFAULT_TIMEOUT;
   private @Nullable Duration repeat;
-  private String remedy = "";
 
   /**
    * Creates a wait.
@@ -62,12 +60,6 @@ public class MessageWait<M> implements Wait<M> {
   /** Runs the triggers again at this interval while there is no match. */
   public final MessageWait<M> repeating(Duration interval) {
     repeat = interval;
-    return this;
-  }
-
-  /** Sets what a timeout advises if the buffer has dropped messages that might have matched. */
-  public final MessageWait<M> ifDropped(String advice) {
-    remedy = "; " + advice;
     return this;
   }
 
@@ -115,11 +107,12 @@ public class MessageWait<M> implements Wait<M> {
               });
         }
         if (System.nanoTime() - deadline >= 0 && cursor.hasMissed()) {
-          throw new ClientLimitTimeoutException(
-              timedOut()
-                  + ": more messages arrived during its trigger than the buffer holds; trigger"
-                  + " fewer at a time"
-                  + remedy);
+          throw state
+              .buffer()
+              .overflow(
+                  timedOut()
+                      + ": more messages arrived during its trigger than the buffer holds, so"
+                      + " trigger fewer at a time");
         }
         long until = repeat == null ? deadline : System.nanoTime() + repeat.toNanos();
         Message<M> match = take(cursor, matches, until - deadline < 0 ? until : deadline);
@@ -127,10 +120,7 @@ public class MessageWait<M> implements Wait<M> {
           return match;
         }
       } while (repeat != null && System.nanoTime() - deadline < 0);
-      if (cursor.hasMissed()) {
-        throw new ClientLimitTimeoutException(
-            timedOut() + ": its full buffer dropped messages that might have matched" + remedy);
-      }
+      cursor.requireNoneMissed(timedOut());
     }
     M last = state.buffer().newest();
     throw last == null
@@ -152,6 +142,9 @@ public class MessageWait<M> implements Wait<M> {
       throws Exception {
     Message<M> match = cursor.take(wanted, deadline);
     if (match == null && !state.isOpen()) {
+      if (!state.isLost() && !state.isClosing()) {
+        cursor.requireNoneMissed(state.name() + " ended normally");
+      }
       throw state.failure();
     }
     return match;

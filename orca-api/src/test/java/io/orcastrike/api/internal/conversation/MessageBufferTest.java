@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 class MessageBufferTest {
   private static final int BURST = 1_000;
 
-  private final MessageBuffer<Integer> buffer = new MessageBuffer<>(100, 30);
+  private final MessageBuffer<Integer> buffer = new MessageBuffer<>(100, 30, "enlarge it");
   private final AtomicInteger dropped = new AtomicInteger();
   private final long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
 

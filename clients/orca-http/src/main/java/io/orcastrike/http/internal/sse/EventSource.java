@@ -112,7 +112,9 @@ public final class EventSource<E> {
             "sse",
             "event stream of " + call.request().call(),
             new MessageBuffer<>(
-                Integer.MAX_VALUE, Math.max(session.settings().maxBody(), MIN_BUFFER)));
+                Integer.MAX_VALUE,
+                Math.max(session.settings().maxBody(), MIN_BUFFER),
+                "raise maxBody(...), which is its size, or read the events sooner"));
     this.loadEnd = new LoadEndWatch(state);
     this.connection =
         new EventCall(call, session.client(), state, new Arrivals(), () -> !limit.isNormal());
@@ -230,6 +232,9 @@ public final class EventSource<E> {
             return match;
           }
           if (stage.get() instanceof Finished finished) {
+            if (finished.failure() == null && !state.isClosing()) {
+              cursor.requireNoneMissed(described("ended normally"));
+            }
             throw new IOException(described("ended without a matching event"), finished.failure());
           }
         } while (advance(until, Waiting.FOR_EVENT));
