@@ -199,6 +199,26 @@ class TokenPlacesTest {
   }
 
   @Test
+  void masksARandomValueInANameButSendsIt() throws Exception {
+    String query = "?sig=Qm7xT2vLp9RkZw4HcYd8NbFs&sort=createdAtDescending";
+    target.on("/page", each -> Target.answer(each, 200, "<form action=/b></form>"));
+
+    user.submit(user.get("/page" + query).page().form("form"));
+
+    assertThat(it.stepsWithoutPhases()).startsWith("GET /page?sig=***&sort=createdAtDescending");
+    assertThat(target.asked().get(1).header("Referer")).isEqualTo(target.url() + "/page" + query);
+  }
+
+  @Test
+  void masksARandomValueThatAResponseRepeats() {
+    Throwable error = catchThrowable(() -> user.get("/quote?v=Qm7xT2vLp9RkZw4HcYd8NbFs&page=two"));
+
+    assertThat(((ResponseDetails) error).responseText())
+        .contains("page=two")
+        .doesNotContain("Qm7x");
+  }
+
+  @Test
   void keepsATokenInTheQueryOutOfTheReferer() throws Exception {
     target.on("/page", each -> Target.answer(each, 200, "<img src=/a><form action=/b></form>"));
 

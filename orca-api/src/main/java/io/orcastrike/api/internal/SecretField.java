@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A value that a text holds under a {@linkplain Tokens#isName secret's name}, in any {@link
- * FieldSyntax}.
+ * FieldSyntax}, or that looks like a {@linkplain QueryKeys key in a query}.
  *
+ * @param name empty for a key in a query, which is a secret whatever its name
  * @param value as it is written in the text
  * @param start where the value begins
  * @param isMessage whether the value may be what a server says about the field, as in {@code
@@ -58,6 +59,9 @@ record SecretField(String name, String value, int start, boolean isMessage) {
         fields.add(field);
         at = field.isMessage ? at : Math.max(at, field.end()); // a message may quote a field
       }
+    }
+    if (text.contains("?") && fields.addAll(QueryKeys.in(text))) {
+      fields.sort(Comparator.comparingInt(SecretField::start));
     }
     return fields;
   }
@@ -163,7 +167,9 @@ record SecretField(String name, String value, int start, boolean isMessage) {
       addSetting(fields, option.group(1), FieldSyntax.option(rest));
     }
     fields.addAll(in(text));
-    fields.removeIf(each -> SecretNames.isDescription(each.name));
+    fields.removeIf(
+        each ->
+            SecretNames.isDescription(each.name) || SecretNames.isAmount(each.name, each.value));
     fields.sort(Comparator.comparingInt(SecretField::start));
     return fields;
   }

@@ -46,6 +46,7 @@ public final class SecretNames {
           """);
 
   private static final int MAX_QUALIFIERS = 3;
+  private static final int MIN_KEY_LENGTH = 16;
 
   /** The end of a name such as {@code pin_confirmation_field}. */
   private static final Pattern CONFIRMATION = Pattern.compile("(?i)[_. -]?confirm\\w*+]?$");
@@ -61,6 +62,7 @@ public final class SecretNames {
 
   private static final List<String> TIMES = words("at date changed");
   private static final List<String> AMOUNTS = words("max min num total");
+  private static final Pattern NUMBER = Pattern.compile("\\d{1,7}");
   private static final List<String> NO_SECRETS =
       words("pagetoken nexttoken continuationtoken synctoken forgotpassword");
 
@@ -75,8 +77,9 @@ public final class SecretNames {
   private static final Pattern PLAIN_URL =
       Pattern.compile("https?://[\\w.:/~\\[\\]-]++(?:\\?[\\w.:/=&-]*+)?");
 
-  /** A value in such a URL that may be a key or a signature, whatever its name is. */
-  private static final Pattern MAYBE_GENERATED = Pattern.compile("(?=.*\\d).{8,}|.{25,}");
+  /** What {@code auth} may choose. Any other word may be a password. */
+  private static final List<String> SCHEMES =
+      words("none off basic bearer digest form jwt kerberos ntlm oauth oauth2 oidc saml sso token");
 
   /** A value that is a switch or a file, as in {@code useToken=true}. */
   private static final Pattern SETTING =
@@ -148,41 +151,31 @@ public final class SecretNames {
    */
   public static boolean isSecret(String name, String value) {
     if (!isSecret(name)) {
-      return GENERATED.matcher(value).matches() && isAnyKey(name) && !isDescription(name);
+      return isLongKey(name, value);
     }
     boolean isOrdinary =
         switch (name) {
           case "pincode", "Pincode", "PINCODE" -> POSTAL_CODE.matcher(value).matches();
-          default -> name.equalsIgnoreCase("auth") && (isScheme(value) || isPlainUrl(value));
+          case "auth", "Auth", "AUTH" ->
+              SCHEMES.contains(value)
+                  || (PLAIN_URL.matcher(value).matches() && Tokens.find(value).findAny().isEmpty());
+          default -> isAmount(name, value);
         };
     return !isOrdinary && !SETTING.matcher(value).matches();
   }
 
-  private static boolean isAnyKey(String name) {
-    List<String> keys = List.of("key", "keys");
-    return stems(name).anyMatch(it -> it.endsWithWord(keys) && !keys.contains(it.letters()));
+  /** Tells whether a value is a long {@code key}, or a key of any kind that looks generated. */
+  static boolean isLongKey(String name, String value) {
+    return name.equalsIgnoreCase("key")
+        ? value.length() >= MIN_KEY_LENGTH && !SETTING.matcher(value).matches()
+        : GENERATED.matcher(value).matches()
+            && stems(name).anyMatch(it -> it.endsWithWord(List.of("key", "keys")))
+            && !isDescription(name);
   }
 
-  private static boolean isScheme(String value) {
-    return value.matches("[a-z]{1,8}2?");
-  }
-
-  /** Tells whether a value is a URL without a login, a JWT, or a field that may be a secret. */
-  private static boolean isPlainUrl(String value) {
-    return PLAIN_URL.matcher(value).matches()
-        && !value.contains("eyJ")
-        && Stream.of(value.split("[?&]", -1))
-            .skip(1)
-            .map(field -> field.split("=", -1))
-            .noneMatch(SecretNames::mayBeSecret);
-  }
-
-  /** Takes the parts of a query's field: its name, and its value if it has one. */
-  private static boolean mayBeSecret(String[] field) {
-    return field.length > 2
-        || Tokens.isName(field[0])
-        || isAnyKey(field[0])
-        || MAYBE_GENERATED.matcher(field[field.length - 1]).matches();
+  /** Tells {@code maxToken=200} from {@code maxMindLicenseKey=a1b2}. */
+  static boolean isAmount(String name, String value) {
+    return NUMBER.matcher(value).matches() && NameWords.of(end(name)).startsWithWord(AMOUNTS);
   }
 
   /** Tells whether a name is that of a password or a PIN. */
@@ -242,8 +235,7 @@ public final class SecretNames {
   public static boolean isDescription(String name) {
     NameWords whole = NameWords.of(name);
     NameWords words = whole.without("]");
-    return whole.startsWithWord(AMOUNTS)
-        || whole.endsWith(NO_SECRETS)
+    return whole.endsWith(NO_SECRETS)
         || whole.endsWithWord(List.of("pertoken"))
         || whole.contains(List.of("idempotency"))
         || words.endsWithWord(TIMES)

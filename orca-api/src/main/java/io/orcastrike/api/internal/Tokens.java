@@ -18,9 +18,10 @@ import java.util.stream.Stream;
 /**
  * Masks what a server or an exception has said.
  *
- * <p>Besides the tokens that it is given, it recognises JWTs, and the values of fields that have a
- * {@linkplain SecretNames secret's name}. Here a token is any such value, a password too. A message
- * in such a field, as in {@code "token": "is missing"}, stays readable.
+ * <p>Besides the tokens that it is given, it recognises JWTs, {@linkplain QueryKeys keys in
+ * queries}, and the values of fields that have a {@linkplain SecretNames secret's name}. Here a
+ * token is any such value, a password too. A message in such a field, as in {@code "token": "is
+ * missing"}, stays readable.
  */
 public final class Tokens {
   /** What takes the place of a token. */

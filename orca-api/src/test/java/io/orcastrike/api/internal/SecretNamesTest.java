@@ -21,6 +21,7 @@ class SecretNamesTest {
         privateKey signing-key credentials basicAuth Authorization JSESSIONID sessionCookie
         cardNumber card[number] cc-number creditCard cvv cvv2 card_cvc securityCode otp otpCode TOTP
         API_KEY_PROD clientSecretStaging token.admin authHeader cc-csc forgotPasswordToken
+        maxMindLicenseKey MAX_MIND_PASSWORD minIoSecretKey
         """;
 
     assertThat(names.split("\\s+")).allMatch(SecretNames::isSecret);
@@ -30,7 +31,7 @@ class SecretNamesTest {
   void recognisesNamesThatOnlyResembleThem() {
     String names =
         """
-        max-tokens maxToken tokens passwordLength passwordlength PASSWORD_MIN_LENGTH password-file
+        max-tokens tokens passwordLength passwordlength PASSWORD_MIN_LENGTH password-file
         wrongPasswordShare passwordResetRate tokenUrl token_type pageToken secretName apiKeyHeader
         key cacheKey partition-key Idempotency-Key passRate passengers bypass compass spin pinned
         author oauth authUrl sessions cardType cards japan footprint statusCode zipCode tokenProduct
@@ -57,12 +58,20 @@ class SecretNamesTest {
     "AUTH, https://sso.example/login?realm=shop&theme=dark, false",
     "auth, https://ann:s3cret@sso.example, true",
     "auth, https://sso.example/?realm=a&api_key=b, true",
-    "auth, https://sso.example/?key2=a&stripe-key=b, true",
+    "auth, changeme, true",
+    "auth, oauth2, false",
+    "maxMindLicenseKey, abc_def, true",
+    "maxToken, abc, true",
+    "maxToken, 200, false",
+    "key, AbCd1234EfGh5678IjKl9012MnOp3456, true",
+    "KEY, correct-horse-battery, true",
+    "key, order-4711, false",
+    "key, certificates/client.pem, false",
     "auth, https://sso.example/#access_token=a, true",
     "auth, https://sso.example/?next=%2F%3Ftoken%3Da, true",
     "auth, https://sso.example/eyJh.e30.x, true",
     "auth, https://sso.example/?redirect_uri=http://localhost/cb, false",
-    "auth, https://sso.example/?sv=2020&sig=a1B2c3D4e5, true",
+    "auth, https://sso.example/?sv=2020&sig=a1B2c3D4e5F6g7H8, true",
     "basicAuth, https://sso.example, true",
     "token, https://hooks.example/T0/B0, true",
     "pincode, 560001, false",
@@ -70,7 +79,7 @@ class SecretNamesTest {
     "pinCode, 560001, true",
     "pin, 560001, true"
   })
-  void tellsAnAddressAndAPostalCodeFromASecret(String name, String value, boolean isSecret) {
+  void tellsASettingFromASecret(String name, String value, boolean isSecret) {
     assertThat(SecretNames.isSecret(name, value)).isEqualTo(isSecret);
   }
 
