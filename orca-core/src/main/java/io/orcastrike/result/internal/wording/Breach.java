@@ -108,7 +108,8 @@ public record Breach(RunReport report, ThresholdResult result) {
             ? FaultWording.ALONE.sentence(first).brief()
             : FaultWording.of(all.failed(), all.count()) + " requests failed";
     if (all.timeouts() > 0 && all.timeouts() == all.failed()) {
-      return counts + " with a timeout";
+      // A full buffer counts as a timeout, even if no time ran out.
+      return counts + (new Failures(report).timedOutInClient().isEmpty() ? " with a timeout" : "");
     }
     OptionalInt status = first.cause().map(Fault.Cause::status).orElse(OptionalInt.empty());
     long alike =
