@@ -34,6 +34,7 @@ public class Unmarked implements LoadTest {
     user.post("/session");
     user.step("test login").form("pw", parameters.text("pw")).post("/orders");
     ignoreFailure(() -> user.get("/keys/" + parameters.text("api-key")));
+    ignoreFailure(() -> user.get("/bare?sig=9c4R1p8K-Zq7xMarkquery"));
     ignoreFailure(() -> user.step("json").json(Map.of("password", "a \"Zq7xMarkjson")).post("/bare"));
     ignoreFailure(() -> user.step("form").form("user[password]", "ä &Zq7xMarkform").post("/bare"));
     ignoreFailure(() -> user.step("parts").multipart(Part.field("password", "Zq7xMarkpart")).post("/bare"));

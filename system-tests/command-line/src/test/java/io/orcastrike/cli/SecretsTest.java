@@ -271,7 +271,8 @@ class SecretsTest {
     outputs.keySet().removeAll(List.of("Unmarked.java", "settings.yaml"));
     Markers.assertNoneIn(outputs);
     assertThat(outputs).containsKeys("job.md", "out/kept-journal");
-    assertThat(Markers.in(server.received())).contains("flag", "json", "form", "part", "session");
+    assertThat(Markers.in(server.received()))
+        .contains("flag", "query", "json", "form", "part", "session");
     assertThat(outputs.get("out/result.json"))
         .contains("test login", "GET /keys/***", "Too common: visit=***", "with *** and ***")
         .containsPattern("\"max-tokens\" ?: ?\"200\"")
