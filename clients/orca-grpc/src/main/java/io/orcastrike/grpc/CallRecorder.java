@@ -67,6 +67,7 @@ final class CallRecorder {
   }
 
   void sent(Object message) {
+    settings.guard().checkPrinted(message, "message");
     request = message;
   }
 

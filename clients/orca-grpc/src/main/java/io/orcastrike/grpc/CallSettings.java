@@ -10,6 +10,7 @@ import io.grpc.Status;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.internal.JoinGuard;
 import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ record CallSettings(
     Target target,
     Duration deadline,
     ReadAhead.Limit buffer,
+    JoinGuard guard,
     boolean traced,
     Metadata headers,
     @Nullable String step,
@@ -47,15 +49,15 @@ record CallSettings(
 
   CallSettings withHeader(String name, String value) {
     return new CallSettings(
-        target, deadline, buffer, traced, with(headers, name, value), step, expected);
+        target, deadline, buffer, guard, traced, with(headers, name, value), step, expected);
   }
 
   CallSettings withStep(String name) {
-    return new CallSettings(target, deadline, buffer, traced, headers, name, expected);
+    return new CallSettings(target, deadline, buffer, guard, traced, headers, name, expected);
   }
 
   CallSettings withExpected(Set<Status.Code> codes) {
-    return new CallSettings(target, deadline, buffer, traced, headers, step, codes);
+    return new CallSettings(target, deadline, buffer, guard, traced, headers, step, codes);
   }
 
   String stepOf(MethodDescriptor<?, ?> method) {
@@ -79,6 +81,7 @@ record CallSettings(
   /** Adds the headers to those of an iteration's call. */
   void addTo(Metadata sent, Iteration iteration) {
     sent.merge(headers);
+    guard.checkPrinted(sent, "headers");
     if (traced && !sent.containsKey(TRACEPARENT)) {
       ClientIteration.of(iteration).traceparent().ifPresent(value -> sent.put(TRACEPARENT, value));
     }

@@ -9,9 +9,11 @@ import io.grpc.Metadata;
 import io.grpc.TlsChannelCredentials;
 import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Experimental;
+import io.orcastrike.api.Secret;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.client.ClientContext;
 import io.orcastrike.api.internal.Addresses;
+import io.orcastrike.api.internal.JoinGuard;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
@@ -126,6 +128,11 @@ public final class GrpcBuilder {
     return this;
   }
 
+  /** Like {@link #header(String, String)}, with a secret value. */
+  public GrpcBuilder header(String name, Secret value) {
+    return header(name, value.reveal());
+  }
+
   /**
    * Asks the target to trace a few iterations, whose trace ids the report then lists. A drone
    * chooses about two iterations of each scenario a second, at random moments, when they make their
@@ -156,7 +163,15 @@ public final class GrpcBuilder {
     ClientContext.of(drone)
         .reportSetup("gRPC channels", channels == 0 ? "one per user" : Integer.toString(channels));
     CallSettings settings =
-        new CallSettings(target, deadline, buffer, traced, headers, null, Set.of());
+        new CallSettings(
+            target,
+            deadline,
+            buffer,
+            new JoinGuard(drone.parameters()),
+            traced,
+            headers,
+            null,
+            Set.of());
     SilentFeeds feeds = new SilentFeeds(ClientContext.of(drone)::warn);
     GrpcClient client =
         drone.closeAtEnd(

@@ -7,6 +7,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.Secret;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ClientRequest;
@@ -75,6 +76,12 @@ public final class GrpcChannel extends Channel {
   @CheckReturnValue
   public GrpcChannel header(String name, String value) {
     return with(settings.withHeader(name, value));
+  }
+
+  /** Like {@link #header(String, String)}, with a secret value. */
+  @CheckReturnValue
+  public GrpcChannel header(String name, Secret value) {
+    return header(name, value.reveal());
   }
 
   /**

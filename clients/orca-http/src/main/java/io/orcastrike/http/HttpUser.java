@@ -147,6 +147,7 @@ public final class HttpUser {
   public void forgetCookies() {
     if (session.mayHaveState()) {
       session.state().cookies().clear();
+      session.state().isLoggedIn(false);
     }
   }
 

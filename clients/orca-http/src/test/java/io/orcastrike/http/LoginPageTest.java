@@ -22,6 +22,7 @@ import io.orcastrike.result.Verdict;
 import io.orcastrike.testkit.FakeIteration;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,7 +43,7 @@ class LoginPageTest {
   private static final String CONTENT = "<p>Tea, cake and more.</p>".repeat(30);
 
   private final Target target = new Target();
-  private final Http http = Http.to(target.url()).connectionsPerUser(1).open();
+  private final Http http = Protocol.to(target.url()).connectionsPerUser(1).open();
 
   private interface Visit {
     void by(HttpUser user) throws Exception;
@@ -119,7 +120,7 @@ class LoginPageTest {
 
   @Test
   void passesALoginThroughAnotherClient() {
-    try (Http provider = Http.to(target.url()).connectionsPerUser(1).open();
+    try (Http provider = Protocol.to(target.url()).connectionsPerUser(1).open();
         FakeIteration it = new FakeIteration()) {
       send(http.user(it), "GET /orders");
       send(provider.user(it), "LOGIN /session");
@@ -135,7 +136,10 @@ class LoginPageTest {
     assertPasses(user -> user.request().acceptStatus(303).post("/orders"));
     assertFails(user -> user.request().check(redirectedTo("/home")).post("/orders"));
     try (Http lenient =
-            Http.to(target.url()).connectionsPerUser(1).require(HttpCheck.status(200, 302)).open();
+            Protocol.to(target.url())
+                .connectionsPerUser(1)
+                .require(HttpCheck.status(200, 302))
+                .open();
         FakeIteration it = new FakeIteration()) {
       send(lenient.user(it), "POST /orders", "GET /orders");
 
@@ -264,7 +268,40 @@ class LoginPageTest {
 
     assertThat(report).hasVerdict(Verdict.FAILED);
     assertThat(report.measured().step("order").failed()).isEqualTo(3);
-    assertThat(report.loadAnswer().toString()).contains("/gate", "check that the test logs in");
+    assertThat(report.loadAnswer().toString()).contains("/gate", "that the test logs in");
+  }
+
+  @Test
+  void failsTheReadsOfAnExpiredSessionUnderTheirName() throws Exception {
+    RunReport report =
+        run(
+            (it, user, _) -> {
+              if (it.number() == 0) {
+                send(user, "GET /orders", "LOGIN /session");
+              }
+              user.step("account").get(it.number() < 3 ? "/home" : "/orders");
+              user.get("/home");
+            });
+
+    assertThat(report).hasVerdict(Verdict.FAILED);
+    assertThat(report.measured().step("account").failed()).isEqualTo(3);
+    assertThat(report.measured().failed()).isEqualTo(3);
+    assertThat(report.measured().count()).isEqualTo(14);
+  }
+
+  @Test
+  void countsEachReadOfUsersWhoLogInAgainAsASuccess() throws Exception {
+    RunReport report = run((_, user, _) -> send(user, "GET /orders", "LOGIN /session"));
+
+    assertThat(report).passed();
+    assertThat(report.measured().step("GET /orders").succeeded()).isEqualTo(6);
+  }
+
+  @Test
+  void failsReadsAtOnceAfterAHundredWithoutALogin() {
+    assertFails(user -> send(user, Collections.nCopies(200, "GET /orders").toArray(String[]::new)));
+
+    assertThat(target.asked()).hasSize(2 * 101);
   }
 
   @Test
@@ -385,7 +422,7 @@ class LoginPageTest {
 
           @Override
           public void prepare(DroneContext drone) {
-            client = Http.to(target.url()).connectionsPerUser(1).open(drone);
+            client = Protocol.to(target.url()).connectionsPerUser(1).open(drone);
             secret = drone.parameters().secret("key");
           }
         };

@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What an iteration offers to a protocol client.
@@ -98,9 +99,12 @@ public interface ClientIteration {
   /**
    * Reports a request that has ended at a login page, as one does that opens it. Unless a client
    * reports {@link #loggingIn} first, the iteration fails when its body returns, or when {@link
-   * Iteration#isActive} ends a lap. The first such failure counts.
+   * Iteration#isActive} ends a lap.
+   *
+   * @param otherwise thrown at once if 100 requests already await a login
+   * @param request the request, if it is to be recorded only then, so that it can fail too
    */
-  void awaitLogin(RuntimeException otherwise);
+  void awaitLogin(RuntimeException otherwise, @Nullable DeferredRequest request);
 
   /** Tells whether the iteration {@linkplain #awaitLogin awaits a login}. */
   boolean awaitsLogin();

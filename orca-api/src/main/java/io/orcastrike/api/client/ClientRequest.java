@@ -86,7 +86,7 @@ public interface ClientRequest {
    * Leaves it to the returned object to record this request, if {@link #run} succeeds. A request
    * that is still unrecorded at the end of its iteration gets the time of its run.
    *
-   * @throws IllegalStateException if the request has begun or been recorded
+   * @throws IllegalStateException if the request has been recorded
    */
   DeferredRequest defer();
 

@@ -58,6 +58,13 @@ public record JoinGuard(@Nullable Parameters parameters) {
         || (wasTokenPrinted && encoded.contains("AccessToken"));
   }
 
+  /** Checks the text of a message, which is made only after a secret or a token was printed. */
+  public void checkPrinted(Object message, String place) {
+    if (isAlert(null)) {
+      check(null, String.valueOf(message), place);
+    }
+  }
+
   /**
    * Checks a text that is about to be sent.
    *

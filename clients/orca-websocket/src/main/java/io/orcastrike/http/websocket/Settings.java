@@ -1,5 +1,6 @@
 package io.orcastrike.http.websocket;
 
+import io.orcastrike.api.internal.JoinGuard;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -14,4 +15,5 @@ record Settings(
     int maxMessage,
     int bufferMessages,
     long bufferBytes,
-    Set<Integer> closeCodes) {}
+    Set<Integer> closeCodes,
+    JoinGuard guard) {}

@@ -4,6 +4,7 @@ import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.ClientContext;
+import io.orcastrike.api.internal.JoinGuard;
 import io.orcastrike.api.internal.WaitTimes;
 import io.orcastrike.api.internal.conversation.UserConversations;
 import io.orcastrike.http.HttpCall;
@@ -246,7 +247,8 @@ public final class WebSockets implements AutoCloseable {
               maxMessage,
               bufferMessages,
               bufferBytes,
-              Set.copyOf(closeCodes));
+              Set.copyOf(closeCodes),
+              new JoinGuard(drone.parameters()));
       WebSockets client = drone.closeAtEnd(new WebSockets(settings));
       WebSocketChannel.warmUp(client.engine);
       client.engine.eventLoops().forEach(ClientContext.of(drone)::watchEventLoop);

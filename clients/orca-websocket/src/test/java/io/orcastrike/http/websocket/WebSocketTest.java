@@ -7,19 +7,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.NotPermittedException;
+import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.Scenario;
+import io.orcastrike.api.UsageException;
 import io.orcastrike.core.DebugRun;
 import io.orcastrike.core.Orca;
 import io.orcastrike.fixtures.FreePort;
 import io.orcastrike.http.AccessToken;
 import io.orcastrike.http.Grant;
 import io.orcastrike.http.HttpStatusException;
+import io.orcastrike.testkit.FakeDrone;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -49,6 +54,19 @@ class WebSocketTest {
   @AfterAll
   static void stop() throws Exception {
     server.stop();
+  }
+
+  @Test
+  void refusesAMessageToWhichASecretWasJoined() throws Exception {
+    Parameters parameters = Parameters.of(Map.of(), _ -> Optional.of("k3y9Zq7w"));
+    try (Client client = new Client(server.url());
+        FakeDrone drone = new FakeDrone(parameters, Map.of());
+        WebSocket chat = WebSockets.builder().open(drone).open(client.user, "/chat")) {
+      chat.send("a *** b");
+      String joined = "{\"key\": \"" + parameters.secret("key") + "\"}";
+
+      assertThatThrownBy(() -> chat.send(joined)).isInstanceOf(UsageException.class);
+    }
   }
 
   @Test

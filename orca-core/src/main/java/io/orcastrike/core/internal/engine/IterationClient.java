@@ -7,6 +7,7 @@ import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.client.ConnectionRecorder;
+import io.orcastrike.api.client.DeferredRequest;
 import io.orcastrike.api.internal.LeakNames;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.result.IterationEvent;
@@ -30,13 +31,11 @@ final class IterationClient implements ClientIteration {
   private final IterationListener listener;
   private final EndActions endActions = new EndActions();
   private final BuiltCalls calls = new BuiltCalls();
+  private final AwaitedLogin login = new AwaitedLogin();
   private final GivenOptionals optionals = new GivenOptionals();
 
   /** Null until the first write, so that other iterations do not pay for it. */
   private volatile @Nullable IterationWrites writes;
-
-  /** What the iteration fails with unless its user logs in. */
-  private volatile @Nullable RuntimeException withoutLogin;
 
   IterationClient(
       IterationState state,
@@ -95,27 +94,24 @@ final class IterationClient implements ClientIteration {
   }
 
   @Override
-  public void awaitLogin(RuntimeException otherwise) {
-    if (withoutLogin == null) {
-      withoutLogin = otherwise;
-    }
+  public void awaitLogin(RuntimeException otherwise, @Nullable DeferredRequest request) {
+    login.add(otherwise, request);
   }
 
   @Override
   public boolean awaitsLogin() {
-    return withoutLogin != null;
+    return login.isAwaited();
   }
 
   @Override
   public void loggingIn() {
-    withoutLogin = null;
+    login.end(true);
   }
 
   /** Throws if a login is still awaited. */
   void requireLogin() {
-    RuntimeException failure = withoutLogin;
+    RuntimeException failure = login.end(false);
     if (failure != null) {
-      withoutLogin = null;
       throw failure;
     }
   }
@@ -192,6 +188,7 @@ final class IterationClient implements ClientIteration {
   /** Runs the end actions, and returns the scenario's failure or else the first of theirs. */
   @Nullable Throwable runEndActions(@Nullable Throwable failure) {
     Throwable first = endActions.run(failure);
+    Throwable withoutLogin = login.end(false);
     return first == null ? withoutLogin : first;
   }
 

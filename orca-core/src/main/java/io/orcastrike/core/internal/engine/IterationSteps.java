@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -120,7 +119,7 @@ final class IterationSteps {
    */
   <T extends @Nullable Object> T step(
       String name, SeriesKey.@Nullable Kind kind, Callable<T> action) throws Exception {
-    return run(name, begin(name, kind, StepReport.NONE), action, null);
+    return run(name, begin(name, kind, StepReport.NONE), action);
   }
 
   /** Begins a step on the calling thread, which must then {@link #run} it. */
@@ -144,20 +143,15 @@ final class IterationSteps {
   }
 
   /**
-   * Runs the action of a step that has begun, and records the step.
-   *
-   * @param hold if not null, takes a step that succeeded, by its name, to record it later
+   * Runs the action of a step that has begun, and records the step unless its client defers that.
    */
-  <T extends @Nullable Object> T run(
-      String name, OpenStep openStep, Callable<T> action, @Nullable Consumer<String> hold)
+  <T extends @Nullable Object> T run(String name, OpenStep openStep, Callable<T> action)
       throws Exception {
     listener.stepBegan();
     try {
       T result = action.call();
-      if (hold == null || state.hasEnded()) {
+      if (state.hasEnded() || !openStep.report().hold()) {
         recordStep(name, openStep, null);
-      } else {
-        hold.accept(name);
       }
       return result;
     } catch (Throwable e) {

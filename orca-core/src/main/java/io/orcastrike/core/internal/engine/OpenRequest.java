@@ -103,7 +103,7 @@ final class OpenRequest implements ClientRequest, StepReport {
     openStep = begun;
     delay = begun.delay();
     try {
-      return steps.run(name, begun, action, deferral == null ? null : deferral::hold);
+      return steps.run(name, begun, action);
     } finally {
       openStep = null;
     }
@@ -111,11 +111,22 @@ final class OpenRequest implements ClientRequest, StepReport {
 
   @Override
   public DeferredRequest defer() {
-    requireUnused();
+    requireUnrecorded();
     if (deferral == null) {
       deferral = new Deferral(steps, this::addReceivedBytes);
+      if (openStep != null) {
+        deferral.begin(openStep);
+      }
     }
     return deferral;
+  }
+
+  @Override
+  public boolean hold() {
+    if (deferral != null) {
+      deferral.hold(name);
+    }
+    return deferral != null;
   }
 
   @Override

@@ -16,6 +16,11 @@ public interface StepReport {
     return Reply.NONE;
   }
 
+  /** Keeps a request that has succeeded to record it later, and tells whether it did. */
+  default boolean hold() {
+    return false;
+  }
+
   /** Tells whether it is a wait for a message. */
   default boolean isWait() {
     return false;

@@ -2,6 +2,8 @@ package io.orcastrike.core.internal.metrics;
 
 import static java.time.ZoneOffset.UTC;
 import static java.time.format.DateTimeFormatter.RFC_1123_DATE_TIME;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
@@ -10,7 +12,6 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -37,18 +38,17 @@ class TextShapeTest {
                 () ->
                     String.format(Locale.US, "%ta %<tb %<td %<tT UTC %<tY", instant().atZone(UTC)));
 
-    // In a fixed order, since they share the seed.
-    new TreeMap<>(kinds)
-        .forEach(
-            (kind, id) ->
-                assertThat(
-                        Stream.generate(
-                                () -> "{\"trace\":\"%s\",\"title\":\"Busy\"}".formatted(id.get()))
-                            .limit(500)
-                            .map(TextShape::of)
-                            .distinct())
-                    .as(kind)
-                    .hasSize(1));
+    // About one random word in a thousand looks like a name.
+    kinds.forEach(
+        (kind, id) ->
+            assertThat(
+                    Stream.generate(
+                            () -> "{\"trace\":\"%s\",\"title\":\"Busy\"}".formatted(id.get()))
+                        .limit(500)
+                        .collect(groupingBy(TextShape::of, counting()))
+                        .values())
+                .as(kind)
+                .anyMatch(count -> count >= (kind.equals("Base64") ? 495 : 500)));
   }
 
   @ParameterizedTest

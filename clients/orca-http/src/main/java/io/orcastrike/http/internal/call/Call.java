@@ -109,7 +109,7 @@ public record Call(
         send(session, logIn(session), (login, _) -> login.run(), new StepTimings(), handler);
     checks.require(reply, (_, _, _) -> {});
     reply.decode();
-    LoginWatch.of(this, session).judge(reply, reply.redirect().orElse(null));
+    LoginWatch.of(this, session).judge(reply, reply.redirect().orElse(null), null);
     if (options.loadsResources().test(reply)) {
       IOException failure = new PageResources(session, reply).load();
       if (failure != null) {

@@ -117,7 +117,7 @@ public final class HttpStep {
       }
       call.checks().require(received, counter(/* withRequest= */ true));
       RequestAddress to = received.redirect().orElse(null);
-      boolean isExpected = logins.judge(received, to);
+      boolean isExpected = logins.judge(received, to, request);
       if (to != null) {
         request.redirected(session.client().destination(to.plainPath(), received), isExpected);
       }

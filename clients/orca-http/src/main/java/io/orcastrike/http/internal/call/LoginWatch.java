@@ -1,6 +1,7 @@
 package io.orcastrike.http.internal.call;
 
 import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.internal.LoginWords;
 import io.orcastrike.http.internal.encoding.RequestAddress;
 import io.orcastrike.http.internal.exchange.RedirectStep;
@@ -9,6 +10,7 @@ import io.orcastrike.http.internal.exchange.Request;
 import io.orcastrike.http.internal.session.LoginPages;
 import io.orcastrike.http.internal.session.Session;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,7 @@ record LoginWatch(Call call, Session session, boolean isLogin) {
     UnaryOperator<String> secrets = request.mask().secrets();
     if (isLogin || request.texts().stream().anyMatch(text -> !secrets.apply(text).equals(text))) {
       iteration.loggingIn();
+      pages.openedUnderLoad();
     }
     return new LoginWatch(call, session, isLogin);
   }
@@ -38,18 +41,18 @@ record LoginWatch(Call call, Session session, boolean isLogin) {
    * Judges the reply of a call that has succeeded so far.
    *
    * @param to where it was redirected to, if it was
+   * @param request null outside the load
    * @return whether the redirect was to be expected
    * @throws LoginPageException if a write that is no login has ended at a login page
    */
-  boolean judge(Reply reply, @Nullable RequestAddress to) throws IOException {
+  boolean judge(Reply reply, @Nullable RequestAddress to, @Nullable ClientRequest request)
+      throws IOException {
     RedirectStep first = call.request().hop();
     LoginPages pages = session.client().loginPages();
     if (isLogin) {
       pages.add(first.address());
-      RequestAddress before = session.mayHaveState() ? session.state().redirect() : null;
-      if (before != null) {
-        pages.add(before);
-      }
+      Optional.ofNullable(session.state().redirect()).ifPresent(pages::add);
+      session.state().isLoggedIn(true);
     }
     boolean isOwnPage = to != null && to.isPageOf(first.address(), reply.hop().redirects() > 1);
     boolean mayOpenLogin = to != null && first.isSafe() && !isOwnPage;
@@ -65,7 +68,7 @@ record LoginWatch(Call call, Session session, boolean isLogin) {
         && reply.status() < 400
         && pages.isLoginPage(call.request(), isLogin, to, reply)
         && !isExpected) {
-      return LoginWords.logsOut(first.address().target() + " " + call.name()) || fail(reply);
+      return judgeAtLoginPage(reply, request);
     }
     // A start page sends on the users who have logged in.
     return isExpected || (first.isSafe() && isStart(first.address()) && pages.isBehindLogin(to));
@@ -76,14 +79,21 @@ record LoginWatch(Call call, Session session, boolean isLogin) {
         || LoginWords.isPage(page.plainPath());
   }
 
-  private boolean fail(Reply reply) {
-    Request request = call.request();
-    if (!request.hop().isSafe() && !session.client().loginPages().logsIn(request)) {
+  private boolean judgeAtLoginPage(Reply reply, @Nullable ClientRequest request) {
+    Request first = call.request();
+    LoginPages pages = session.client().loginPages();
+    if (LoginWords.logsOut(first.target() + " " + call.name())) {
+      session.state().isLoggedIn(false);
+      return true;
+    }
+    if (!first.hop().isSafe() && !pages.logsIn(first)) {
       throw new LoginPageException(reply, false);
     }
-    ClientIteration iteration = session.recorder();
-    if (iteration != null) {
-      iteration.awaitLogin(new LoginPageException(reply, true));
+    if (request != null) {
+      // A request that is held back counts in a later second. Spare those that open the login.
+      boolean opensLogin = pages.isOpenedUnderLoad() && !session.state().isLoggedIn();
+      ClientIteration.of(session.iteration())
+          .awaitLogin(new LoginPageException(reply, true), opensLogin ? null : request.defer());
     }
     return false;
   }

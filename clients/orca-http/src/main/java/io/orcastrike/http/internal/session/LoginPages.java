@@ -49,6 +49,17 @@ public final class LoginPages {
   /** By address without ids: true for a page around a login, false for one that is none. */
   private final Map<String, Boolean> pages = new ConcurrentHashMap<>();
 
+  private volatile boolean isOpenedUnderLoad;
+
+  /** Notes that a user was redirected to a login page in an iteration, and has logged in. */
+  public void openedUnderLoad() {
+    isOpenedUnderLoad = true;
+  }
+
+  public boolean isOpenedUnderLoad() {
+    return isOpenedUnderLoad;
+  }
+
   /** Tells whether the calls of a name may log in. To save time, the first one decides. */
   public boolean mayLogIn(String name, Request write) {
     Boolean known = mayLogIn.get(name);

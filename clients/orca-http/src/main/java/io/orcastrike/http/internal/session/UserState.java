@@ -27,6 +27,7 @@ public final class UserState implements AutoCloseable {
   private final AtomicReference<DefaultHeaders> headers;
   private volatile List<RecentToken> tokens = List.of();
   private volatile @Nullable RequestAddress redirect;
+  private volatile boolean isLoggedIn;
 
   UserState(@Nullable Connections own, DefaultHeaders headers) {
     this.own = own;
@@ -62,6 +63,15 @@ public final class UserState implements AutoCloseable {
 
   public void redirect(@Nullable RequestAddress to) {
     redirect = to;
+  }
+
+  /** Tells whether the user has sent a login, and is not known to have logged out since. */
+  public boolean isLoggedIn() {
+    return isLoggedIn;
+  }
+
+  public void isLoggedIn(boolean value) {
+    isLoggedIn = value;
   }
 
   /** Returns the user's last tokens, the newest first. */
