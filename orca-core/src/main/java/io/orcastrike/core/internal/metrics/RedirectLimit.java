@@ -8,30 +8,17 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Limits the distinct paths at which requests ended; the rest go under "other". A request with
- * countless paths cannot crowd out those of the other requests. Nor can the countless paths of one
- * section of a site, such as {@code /posts/…}, crowd out its login page.
+ * countless paths cannot crowd out those of the other requests.
  *
  * <p>Safe for use by many threads.
  */
 public final class RedirectLimit {
-  private static final int MAX_SECTIONS_OF_REQUEST = 10;
-  private static final int MAX_PATHS_OF_SECTION = 20;
+  private static final int MAX_PATHS_OF_REQUEST = 200;
   private static final int MAX_PATHS = 2_000;
 
   private final int sharers;
-  private final Map<String, FairQuota<Section>> sections = new ConcurrentHashMap<>();
-  private final Map<Section, FairQuota<String>> paths = new ConcurrentHashMap<>();
+  private final Map<String, FairQuota<String>> paths = new ConcurrentHashMap<>();
   private final FairQuota<List<String>> all;
-
-  /** The paths of a request that have the same first folder, and the same number of segments. */
-  private record Section(String request, String folder, long depth) {
-    Section(String request, String path) {
-      this(
-          request,
-          path.substring(0, path.indexOf('/', 1) + 1),
-          path.chars().filter(each -> each == '/').count());
-    }
-  }
 
   /** Creates a limit for so many senders. None of several can use it up alone. */
   public RedirectLimit(int sharers) {
@@ -50,14 +37,10 @@ public final class RedirectLimit {
    */
   public Redirect admit(int from, String request, Redirect redirect) {
     String path = TextClipper.text(redirect.path(), NameLimit.MAX_LENGTH);
-    Section section = new Section(request, path);
     boolean isKept =
         !path.equals(Stats.OTHER)
-            && sections
-                .computeIfAbsent(request, _ -> quota(MAX_SECTIONS_OF_REQUEST, sharers))
-                .admits(from, section, 1)
             && paths
-                .computeIfAbsent(section, _ -> quota(MAX_PATHS_OF_SECTION, sharers))
+                .computeIfAbsent(request, _ -> quota(MAX_PATHS_OF_REQUEST, sharers))
                 .admits(from, path, 1)
             && all.admits(from, List.of(request, path), 1);
     return redirect.withPath(isKept ? path : Stats.OTHER);

@@ -3,6 +3,7 @@ package io.orcastrike.core.internal.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.orcastrike.api.internal.PathIds;
+import io.orcastrike.result.Stats;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -31,14 +32,15 @@ class RedirectTest {
   }
 
   @Test
-  void keepsALoginPageThatAppearsAfterCountlessOtherPaths() {
+  void keepsThePathsOfARequestAfterCountlessOnesOfAnother() {
     RedirectLimit limit = new RedirectLimit(1);
     UnaryOperator<String> kept = path -> limit.admit(0, "post", new Redirect(path, true)).path();
 
-    assertThat(IntStream.range(0, 500).mapToObj(i -> "/app/posts/" + i).map(kept).distinct())
-        .hasSize(21);
-    assertThat(List.of("/login", "/app/login", "/sso/user/login"))
-        .allSatisfy(path -> assertThat(kept.apply(path)).isEqualTo(path));
+    assertThat(IntStream.range(0, 5_000).mapToObj(i -> "/app/posts/" + i).map(kept).distinct())
+        .hasSize(201)
+        .endsWith(Stats.OTHER);
+    assertThat(kept.apply("/app/posts/0")).isEqualTo("/app/posts/0");
+    assertThat(limit.admit(0, "order", new Redirect("/thanks", true)).path()).isEqualTo("/thanks");
   }
 
   @Test
