@@ -14,8 +14,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,8 +28,6 @@ public final class LiveTerminal implements ResultSink {
 
   private final Screen screen;
   private final TerminalCapabilities capabilities;
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
   private final Deque<String> above = new ArrayDeque<>();
   private final Thread drawing =
       Thread.ofPlatform().daemon().name("orca-terminal").unstarted(this::draw);
@@ -102,15 +98,10 @@ public final class LiveTerminal implements ResultSink {
   }
 
   /** Changes what is shown, and wakes the thread that draws. */
-  private void change(Runnable how) {
-    lock.lock();
-    try {
-      how.run();
-      dirty = true;
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
+  private synchronized void change(Runnable how) {
+    how.run();
+    dirty = true;
+    notifyAll();
   }
 
   private void draw() {
@@ -165,33 +156,23 @@ public final class LiveTerminal implements ResultSink {
             });
   }
 
-  private Frame next() throws InterruptedException {
-    lock.lockInterruptibly();
-    try {
-      while (!dirty && !ending) {
-        changed.await();
-      }
-      return take();
-    } finally {
-      lock.unlock();
+  private synchronized Frame next() throws InterruptedException {
+    while (!dirty && !ending) {
+      wait();
     }
+    return take();
   }
 
-  private Frame take() {
-    lock.lock();
-    try {
-      List<String> lines = new ArrayList<>(above);
-      if (linesLost > 0) {
-        lines.add(
-            0, String.format(Locale.ROOT, "... %,d lines skipped (output too fast)", linesLost));
-        linesLost = 0;
-      }
-      above.clear();
-      dirty = false;
-      return new Frame(lines, info, latest, keys, !ending);
-    } finally {
-      lock.unlock();
+  private synchronized Frame take() {
+    List<String> lines = new ArrayList<>(above);
+    if (linesLost > 0) {
+      lines.add(
+          0, String.format(Locale.ROOT, "... %,d lines skipped (output too fast)", linesLost));
+      linesLost = 0;
     }
+    above.clear();
+    dirty = false;
+    return new Frame(lines, info, latest, keys, !ending);
   }
 
   private record Frame(

@@ -12,8 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +31,6 @@ public final class LiveState {
   /** Limits the rest after a rendering, which seems costly if the JVM paused during it. */
   private static final Duration MAX_REST = Duration.ofSeconds(10);
 
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
   private final LiveHistory history = new LiveHistory(MAX_MOMENTS);
   private final LiveTargetHistory target = new LiveTargetHistory();
   private final double share;
@@ -95,15 +92,10 @@ public final class LiveState {
     change(() -> isClosed = true);
   }
 
-  private void change(Runnable how) {
-    lock.lock();
-    try {
-      how.run();
-      version++;
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
+  private synchronized void change(Runnable how) {
+    how.run();
+    version++;
+    notifyAll();
   }
 
   boolean isClosed() {
@@ -116,28 +108,20 @@ public final class LiveState {
    * @param seen the version last seen; negative if none
    * @return the newest message; empty on timeout or if no more will come
    */
-  Optional<LiveMessage> next(long seen, Duration atMost) throws InterruptedException {
-    lock.lockInterruptibly();
-    try {
-      long left = atMost.toNanos();
-      while (version <= seen && !isClosed && left > 0) {
-        left = changed.awaitNanos(left);
-      }
-      rest();
-      boolean isNew = version > seen && !(isClosed && seen >= 0 && outcome == null);
-      return isNew ? Optional.of(newest()) : Optional.empty();
-    } finally {
-      lock.unlock();
+  synchronized Optional<LiveMessage> next(long seen, Duration atMost) throws InterruptedException {
+    long deadline = System.nanoTime() + atMost.toNanos();
+    while (version <= seen && !isClosed && deadline - System.nanoTime() > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
     }
+    rest();
+    boolean isNew = version > seen && !(isClosed && seen >= 0 && outcome == null);
+    return isNew ? Optional.of(newest()) : Optional.empty();
   }
 
   /** Waits until the CPU budget allows rendering again. The final report is not delayed. */
   private void rest() throws InterruptedException {
-    for (long left = 1; outcome == null && !isClosed && !isWritten() && left > 0; ) {
-      left = notBefore - System.nanoTime();
-      if (left > 0) {
-        left = changed.awaitNanos(left);
-      }
+    while (outcome == null && !isClosed && !isWritten() && notBefore - System.nanoTime() > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, notBefore - System.nanoTime());
     }
   }
 
