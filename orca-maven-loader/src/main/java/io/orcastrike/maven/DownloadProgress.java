@@ -25,10 +25,9 @@ final class DownloadProgress {
 
   private final String wanted;
   private final MavenLoaderSettings options;
-  private final Object lock = new Object();
   private volatile boolean cancelled;
 
-  // All below are guarded by the lock.
+  // All below are guarded by this.
   private final Set<String> descriptions = new HashSet<>();
   private final Set<String> files = new HashSet<>();
   private int expected;
@@ -54,42 +53,34 @@ final class DownloadProgress {
   }
 
   /** Reports the last line, if anything had to be fetched. */
-  void end() {
-    synchronized (lock) {
-      if (bytes > 0) {
-        options.progress().accept(text());
-      }
+  synchronized void end() {
+    if (bytes > 0) {
+      options.progress().accept(text());
     }
   }
 
-  String text() {
-    synchronized (lock) {
-      List<String> parts = new ArrayList<>();
-      if (expected > 0) {
-        parts.add(files.size() + " of " + Formats.plural(expected, "file"));
-      } else if (!descriptions.isEmpty()) {
-        parts.add(Formats.plural(descriptions.size(), "POM"));
-      }
-      parts.add(Formats.bytes(bytes) + (from.isEmpty() ? " fetched" : " from " + from));
-      return wanted + ": " + String.join(", ", parts);
+  synchronized String text() {
+    List<String> parts = new ArrayList<>();
+    if (expected > 0) {
+      parts.add(files.size() + " of " + Formats.plural(expected, "file"));
+    } else if (!descriptions.isEmpty()) {
+      parts.add(Formats.plural(descriptions.size(), "POM"));
     }
+    parts.add(Formats.bytes(bytes) + (from.isEmpty() ? " fetched" : " from " + from));
+    return wanted + ": " + String.join(", ", parts);
   }
 
   /** Tells whether the download was cancelled for exceeding the size limit. */
-  boolean isOverLimit() {
-    synchronized (lock) {
-      return overLimit;
-    }
+  synchronized boolean isOverLimit() {
+    return overLimit;
   }
 
-  private void update(Runnable change) {
-    synchronized (lock) {
-      change.run();
-      long now = options.clock().nanos();
-      if (now - nextNanos >= 0 && bytes > 0 && !cancelled) {
-        nextNanos = now + PAUSE_NANOS;
-        options.progress().accept(text());
-      }
+  private synchronized void update(Runnable change) {
+    change.run();
+    long now = options.clock().nanos();
+    if (now - nextNanos >= 0 && bytes > 0 && !cancelled) {
+      nextNanos = now + PAUSE_NANOS;
+      options.progress().accept(text());
     }
   }
 
@@ -112,12 +103,10 @@ final class DownloadProgress {
   }
 
   /** Throws if the download is cancelled, or the additional bytes would exceed the limit. */
-  private void checkLimit(long more) throws TransferCancelledException {
-    synchronized (lock) {
-      overLimit |= bytes + more > options.maxBytes();
-      if (cancelled || overLimit) {
-        throw new TransferCancelledException("resolution was cancelled");
-      }
+  private synchronized void checkLimit(long more) throws TransferCancelledException {
+    overLimit |= bytes + more > options.maxBytes();
+    if (cancelled || overLimit) {
+      throw new TransferCancelledException("resolution was cancelled");
     }
   }
 

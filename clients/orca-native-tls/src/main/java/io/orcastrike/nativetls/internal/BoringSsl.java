@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Safe for use by many threads.
  */
 public final class BoringSsl implements TlsProvider {
-  private final Object loading = new Object();
   private boolean tried;
 
   /** Empty if the library did not load. */
@@ -49,14 +48,12 @@ public final class BoringSsl implements TlsProvider {
    * Not in the constructor, which runs in a class initializer. A virtual thread keeps its carrier
    * there, so on one processor it would wait for ever for the thread that loads.
    */
-  private Optional<Algorithms> algorithms() {
-    synchronized (loading) {
-      if (!tried) {
-        algorithms = PrivateNetty.initialize(BoringSsl::load);
-        tried = true;
-      }
-      return algorithms;
+  private synchronized Optional<Algorithms> algorithms() {
+    if (!tried) {
+      algorithms = PrivateNetty.initialize(BoringSsl::load);
+      tried = true;
     }
+    return algorithms;
   }
 
   private static Optional<Algorithms> load() {

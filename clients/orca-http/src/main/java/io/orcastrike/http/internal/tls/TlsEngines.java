@@ -24,9 +24,7 @@ public final class TlsEngines {
   private final Consumer<String> report;
   private final AssignedKeys keys;
 
-  /** Guards the fields below, and every call of the context. */
-  private final Object lock = new Object();
-
+  // The fields below, and every call of the context, are guarded by this.
   private @Nullable TlsContext context;
   private boolean closed;
 
@@ -62,31 +60,27 @@ public final class TlsEngines {
   }
 
   /** Returns a new engine that presents the key with an alias; see {@link TlsContext#engine}. */
-  public TlsContext.Engine create(String host, int port, SSLParameters wanted, String alias)
-      throws SSLException {
-    synchronized (lock) {
-      if (closed) {
-        throw new SSLException("the client is closed");
+  public synchronized TlsContext.Engine create(
+      String host, int port, SSLParameters wanted, String alias) throws SSLException {
+    if (closed) {
+      throw new SSLException("the client is closed");
+    }
+    try {
+      if (context == null) {
+        context = choose();
       }
-      try {
-        if (context == null) {
-          context = choose();
-        }
-        return keys.assign(limitVersion(context.engine(host, port, wanted)), alias);
-      } catch (GeneralSecurityException e) {
-        throw new SSLException("cannot initialize TLS: " + e.getMessage(), e);
-      }
+      return keys.assign(limitVersion(context.engine(host, port, wanted)), alias);
+    } catch (GeneralSecurityException e) {
+      throw new SSLException("cannot initialize TLS: " + e.getMessage(), e);
     }
   }
 
   /** Frees the sessions. Engines that are in use go on working, but no more can be created. */
-  public void close() {
-    synchronized (lock) {
-      if (!closed && context != null) {
-        context.close();
-      }
-      closed = true;
+  public synchronized void close() {
+    if (!closed && context != null) {
+      context.close();
     }
+    closed = true;
   }
 
   private TlsContext.Engine limitVersion(TlsContext.Engine engine) throws SSLException {
