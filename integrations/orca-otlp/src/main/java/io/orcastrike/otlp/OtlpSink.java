@@ -1,10 +1,10 @@
 package io.orcastrike.otlp;
 
 import static io.opentelemetry.sdk.metrics.data.MetricDataType.EXPONENTIAL_HISTOGRAM;
-import static java.util.Objects.requireNonNull;
 
 import io.opentelemetry.sdk.metrics.data.MetricData;
 import io.orcastrike.api.Experimental;
+import io.orcastrike.api.internal.Resources;
 import io.orcastrike.core.internal.export.CommonMetrics;
 import io.orcastrike.core.internal.loader.MinimumVersion;
 import io.orcastrike.result.Progress;
@@ -13,11 +13,8 @@ import io.orcastrike.result.RunOutcome;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -92,11 +89,7 @@ public final class OtlpSink implements ResultSink {
 
   /** Returns a Grafana dashboard, as JSON, for these metrics under Prometheus's names. */
   public static String grafanaDashboard() {
-    try (InputStream file = OtlpSink.class.getResourceAsStream("grafana.json")) {
-      return new String(requireNonNull(file).readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException("reading grafana.json", e);
-    }
+    return Resources.text("grafana.json", OtlpSink.class::getResourceAsStream);
   }
 
   /** Parses a URL. Errors do not repeat it, since it may hold a secret. */

@@ -1,9 +1,6 @@
 package io.orcastrike.elasticsearch.internal.kibana;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.orcastrike.api.internal.Resources;
 
 /**
  * The dashboards, as the file that Kibana 8.9 or newer imports. To change one, import it, edit it
@@ -20,14 +17,6 @@ public final class DashboardFiles {
 
   /** Returns Kibana's data views and dashboards: one saved object in each line (NDJSON). */
   public static String kibana() {
-    String name = "kibana.ndjson";
-    try (InputStream file = DashboardFiles.class.getResourceAsStream(name)) {
-      if (file == null) {
-        throw new IllegalStateException("missing resource: " + name);
-      }
-      return new String(file.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException("reading " + name, e);
-    }
+    return Resources.text("kibana.ndjson", DashboardFiles.class::getResourceAsStream);
   }
 }

@@ -5,12 +5,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.orcastrike.api.internal.Resources;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * The Kubernetes objects of a run. They come from run.yaml, which is rendered from the Helm chart
@@ -30,15 +28,12 @@ public final class RunObjects {
 
   /** Returns the objects for the given run name and image. */
   public static RunObjects named(String run, String image) throws IOException {
-    try (InputStream in =
-        Objects.requireNonNull(RunObjects.class.getResourceAsStream("run.yaml"))) {
-      String text =
-          new String(in.readAllBytes(), StandardCharsets.UTF_8)
-              .replace("orca-run", run)
-              .replace("IMAGE", image);
-      return new RunObjects(
-          new YAMLMapper().readerFor(ObjectNode.class).<ObjectNode>readValues(text).readAll());
-    }
+    String text =
+        Resources.text("run.yaml", RunObjects.class::getResourceAsStream)
+            .replace("orca-run", run)
+            .replace("IMAGE", image);
+    return new RunObjects(
+        new YAMLMapper().readerFor(ObjectNode.class).<ObjectNode>readValues(text).readAll());
   }
 
   /** Returns the leader's job, which gives the verdict and owns all other objects. */

@@ -1,14 +1,10 @@
 package io.orcastrike.cli.source;
 
+import io.orcastrike.api.internal.Resources;
 import io.orcastrike.maven.MavenLoader;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /** The files of a new project. */
@@ -127,11 +123,7 @@ public final class ProjectTemplate {
   }
 
   private static String read(String name) {
-    try (InputStream file =
-        ProjectTemplate.class.getResourceAsStream("/io/orcastrike/cli/project/" + name)) {
-      return new String(Objects.requireNonNull(file, name).readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Resources.text(
+        "/io/orcastrike/cli/project/" + name, ProjectTemplate.class::getResourceAsStream);
   }
 }

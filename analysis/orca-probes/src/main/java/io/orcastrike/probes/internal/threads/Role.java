@@ -1,9 +1,6 @@
 package io.orcastrike.probes.internal.threads;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.orcastrike.api.internal.Resources;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -75,17 +72,13 @@ enum Role {
   private static final Map<Role, Pattern> PATTERNS = read();
 
   private static Map<Role, Pattern> read() {
-    try (InputStream file = Role.class.getResourceAsStream("roles.txt")) {
-      return Pattern.compile("(?m)^(\\w+)((?:\\R .+)+)")
-          .matcher(new String(Objects.requireNonNull(file).readAllBytes(), StandardCharsets.UTF_8))
-          .results()
-          .collect(
-              Collectors.toUnmodifiableMap(
-                  entry -> valueOf(entry.group(1)),
-                  entry -> Pattern.compile(entry.group(2), Pattern.COMMENTS)));
-    } catch (IOException e) {
-      throw new UncheckedIOException("reading roles.txt", e);
-    }
+    return Pattern.compile("(?m)^(\\w+)((?:\\R .+)+)")
+        .matcher(Resources.text("roles.txt", Role.class::getResourceAsStream))
+        .results()
+        .collect(
+            Collectors.toUnmodifiableMap(
+                entry -> valueOf(entry.group(1)),
+                entry -> Pattern.compile(entry.group(2), Pattern.COMMENTS)));
   }
 
   boolean matches(String name) {

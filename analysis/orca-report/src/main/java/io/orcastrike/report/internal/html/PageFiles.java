@@ -1,9 +1,7 @@
 package io.orcastrike.report.internal.html;
 
+import io.orcastrike.api.internal.Resources;
 import io.orcastrike.api.internal.Sha256;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -73,13 +71,6 @@ final class PageFiles {
   }
 
   private static String read(String name) {
-    try (InputStream in = PageFiles.class.getResourceAsStream(name)) {
-      if (in == null) {
-        throw new IllegalStateException("resource missing from the orca-report jar: " + name);
-      }
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r", "");
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + name, e);
-    }
+    return Resources.text(name, PageFiles.class::getResourceAsStream).replace("\r", "");
   }
 }

@@ -1,12 +1,7 @@
 package io.orcastrike.http.internal.cookie;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import io.orcastrike.api.internal.Resources;
 import java.net.IDN;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -35,14 +30,9 @@ final class PublicSuffixes {
   }
 
   private static Set<String> read() {
-    try (InputStream list =
-        Objects.requireNonNull(PublicSuffixes.class.getResourceAsStream(LIST), LIST)) {
-      return new String(list.readAllBytes(), UTF_8)
-          .lines()
-          .filter(line -> !line.isEmpty() && !line.startsWith("//"))
-          .collect(Collectors.toUnmodifiableSet());
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + LIST, e);
-    }
+    return Resources.text(LIST, PublicSuffixes.class::getResourceAsStream)
+        .lines()
+        .filter(line -> !line.isEmpty() && !line.startsWith("//"))
+        .collect(Collectors.toUnmodifiableSet());
   }
 }
