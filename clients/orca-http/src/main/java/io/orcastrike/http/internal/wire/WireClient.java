@@ -97,7 +97,7 @@ public final class WireClient implements AutoCloseable {
     if (limit < 1) {
       throw new IllegalArgumentException("connection limit must be >= 1, was " + limit);
     }
-    Connections connections = new ConnectionPools(this, limit, spreads, keyAlias);
+    Connections connections = new Connections(this, limit, spreads, keyAlias);
     owners.add(connections);
     if (closed) {
       connections.close();
