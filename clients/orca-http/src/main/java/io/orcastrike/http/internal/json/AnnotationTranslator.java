@@ -123,11 +123,7 @@ final class AnnotationTranslator {
   }
 
   private static @Nullable Class<?> counterpart(Class<?> type) {
-    try {
-      return Class.forName(ourName(type), false, AnnotationTranslator.class.getClassLoader());
-    } catch (ClassNotFoundException _) {
-      return null;
-    }
+    return Classes.find(ourName(type), AnnotationTranslator.class.getClassLoader());
   }
 
   /** Returns the error for an annotation to which a class of the other Jackson is an obstacle. */

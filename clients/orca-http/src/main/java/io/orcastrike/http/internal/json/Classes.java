@@ -22,6 +22,15 @@ import org.jspecify.annotations.Nullable;
 final class Classes {
   private Classes() {}
 
+  /** Returns a class without initializing it, or null if the loader has none of that name. */
+  static @Nullable Class<?> find(String name, @Nullable ClassLoader loader) {
+    try {
+      return Class.forName(name, false, loader);
+    } catch (ClassNotFoundException _) {
+      return null;
+    }
+  }
+
   /** Tells whether a class belongs to the test or its libraries, and not to the JDK or the API. */
   static boolean isOfTest(Class<?> type) {
     ClassLoader loader = type.getClassLoader();

@@ -155,7 +155,7 @@ final class TestAnnotations extends JacksonAnnotationIntrospector {
             .toList();
     List<String> present =
         names.stream()
-            .filter(name -> exists(name, type.getClassLoader()))
+            .filter(name -> Classes.find(name, type.getClassLoader()) != null)
             .map(AnnotationTranslator::ourName)
             .toList();
     for (String name : names) {
@@ -181,15 +181,6 @@ final class TestAnnotations extends JacksonAnnotationIntrospector {
       return in == null ? "" : new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read class " + type.getName(), e);
-    }
-  }
-
-  private static boolean exists(String className, @Nullable ClassLoader loader) {
-    try {
-      Class.forName(className, false, loader);
-      return true;
-    } catch (ClassNotFoundException _) {
-      return false;
     }
   }
 

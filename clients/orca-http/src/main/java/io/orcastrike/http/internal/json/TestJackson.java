@@ -137,13 +137,9 @@ final class TestJackson implements Jackson {
   /** Jackson 3 shares the package of the plain annotations with Jackson 2. */
   private boolean knows(Class<?> type) {
     String name = type.getName();
-    try {
-      return (name.startsWith(root)
-              || name.startsWith(root.replace(VERSION_3, VERSION_2) + "annotation."))
-          && Class.forName(name, false, loader) == type;
-    } catch (ClassNotFoundException _) {
-      return false;
-    }
+    return (name.startsWith(root)
+            || name.startsWith(root.replace(VERSION_3, VERSION_2) + "annotation."))
+        && Classes.find(name, loader) == type;
   }
 
   private Optional<String> missingModuleFor(Class<?> type) {
