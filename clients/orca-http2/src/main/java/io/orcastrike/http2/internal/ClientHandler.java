@@ -76,7 +76,28 @@ final class ClientHandler extends Http2ConnectionHandler {
 
   static ClientHandler create(
       Http2Pool.Lease lease, Http2Connector connector, IdleClock idleClock) {
-    return new Builder(lease, connector, idleClock).create();
+    class Builder extends AbstractHttp2ConnectionHandlerBuilder<ClientHandler, Builder> {
+      ClientHandler create() {
+        Http2Settings settings =
+            new Http2Settings()
+                .pushEnabled(false)
+                .initialWindowSize(Http2Connection.STREAM_WINDOW)
+                .maxHeaderListSize(connector.settings().maxHeadBytes());
+        // The server judges the size of a request's headers, as with HTTP/1.1.
+        return server(false)
+            .initialSettings(settings)
+            .encoderIgnoreMaxHeaderListSize(true)
+            .gracefulShutdownTimeoutMillis(0)
+            .build();
+      }
+
+      @Override
+      protected ClientHandler build(
+          Http2ConnectionDecoder decoder, Http2ConnectionEncoder encoder, Http2Settings settings) {
+        return new ClientHandler(decoder, encoder, settings, lease, connector, idleClock);
+      }
+    }
+    return new Builder().create();
   }
 
   @Override
@@ -414,39 +435,6 @@ final class ClientHandler extends Http2ConnectionHandler {
                 new IOException("the server reset the stream (%s)".formatted(name(code))),
                 code == Http2Error.REFUSED_STREAM.code() ? Resend.REFUSED : Resend.NEVER);
       }
-    }
-  }
-
-  private static final class Builder
-      extends AbstractHttp2ConnectionHandlerBuilder<ClientHandler, Builder> {
-    private final Http2Pool.Lease lease;
-    private final Http2Connector connector;
-    private final IdleClock idleClock;
-
-    Builder(Http2Pool.Lease lease, Http2Connector connector, IdleClock idleClock) {
-      this.lease = lease;
-      this.connector = connector;
-      this.idleClock = idleClock;
-    }
-
-    ClientHandler create() {
-      Http2Settings settings =
-          new Http2Settings()
-              .pushEnabled(false)
-              .initialWindowSize(Http2Connection.STREAM_WINDOW)
-              .maxHeaderListSize(connector.settings().maxHeadBytes());
-      // The server judges the size of a request's headers, as with HTTP/1.1.
-      return server(false)
-          .initialSettings(settings)
-          .encoderIgnoreMaxHeaderListSize(true)
-          .gracefulShutdownTimeoutMillis(0)
-          .build();
-    }
-
-    @Override
-    protected ClientHandler build(
-        Http2ConnectionDecoder decoder, Http2ConnectionEncoder encoder, Http2Settings settings) {
-      return new ClientHandler(decoder, encoder, settings, lease, connector, idleClock);
     }
   }
 }
