@@ -128,20 +128,20 @@ final class PageData {
     writeNumbers("failedIterations", all, moment -> moment.interval().failedIterations());
     writeNumbers("dropped", all, moment -> moment.interval().droppedIterations());
     writeNumbers("users", all, moment -> moment.interval().users());
-    writeTimes("p50", all, moment -> moment.percentiles().p50());
-    writeTimes("p95", all, moment -> moment.percentiles().p95());
-    writeTimes("p99", all, moment -> moment.percentiles().p99());
-    writeTimes("p100", all, moment -> moment.percentiles().max());
+    writeNumbers("p50", all, moment -> moment.percentiles().p50());
+    writeNumbers("p95", all, moment -> moment.percentiles().p95());
+    writeNumbers("p99", all, moment -> moment.percentiles().p99());
+    writeNumbers("p100", all, moment -> moment.percentiles().max());
 
     json.writeEndObject();
   }
 
-  /** Writes times in microseconds, or null where nothing ended. */
-  private void writeTimes(String name, List<ChartPoint> all, ToLongFunction<ChartPoint> micros)
+  /** Writes counts, seconds, or times in microseconds, which are null where nothing ended. */
+  private <T> void writeNumbers(String name, List<T> all, ToLongFunction<T> number)
       throws IOException {
     json.writeArrayFieldStart(name);
-    for (ChartPoint moment : all) {
-      long value = micros.applyAsLong(moment);
+    for (T item : all) {
+      long value = number.applyAsLong(item);
       if (value < 0) {
         json.writeNull();
       } else {
@@ -209,15 +209,6 @@ final class PageData {
       } else {
         json.writeNull();
       }
-    }
-    json.writeEndArray();
-  }
-
-  private <T> void writeNumbers(String name, List<T> of, ToLongFunction<T> number)
-      throws IOException {
-    json.writeArrayFieldStart(name);
-    for (T item : of) {
-      json.writeNumber(number.applyAsLong(item));
     }
     json.writeEndArray();
   }
