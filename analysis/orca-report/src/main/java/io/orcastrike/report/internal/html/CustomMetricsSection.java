@@ -22,11 +22,8 @@ final class CustomMetricsSection {
           RunTables.checks(CheckCount.of(report), MAX_ROWS, "more"));
       long excused = CheckCount.excused(report).stream().mapToLong(CheckCount::failed).sum();
       if (excused > 0) {
-        html.element(
-            "p",
-            "Not counted: %s in excused periods.".formatted(Formats.plural(excused, "failure")),
-            "class",
-            "quiet");
+        html.note(
+            "Not counted: %s in excused periods.".formatted(Formats.plural(excused, "failure")));
       }
       html.end();
     }
