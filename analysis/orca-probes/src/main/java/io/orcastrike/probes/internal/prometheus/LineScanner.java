@@ -3,6 +3,7 @@ package io.orcastrike.probes.internal.prometheus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.IntPredicate;
 
 /**
  * Reads the parts of a sample's line or of a selector, from left to right. Throws {@link
@@ -23,12 +24,7 @@ final class LineScanner {
 
   /** Reads the name of a metric or label; empty if none follows. */
   String name() {
-    skipBlanks();
-    int start = position;
-    while (position < line.length() && isInName(line.charAt(position))) {
-      position++;
-    }
-    return line.substring(start, position);
+    return word(LineScanner::isInName);
   }
 
   /** Reads labels in braces, if any follow. */
@@ -48,12 +44,7 @@ final class LineScanner {
 
   /** Reads a sample's value, and leaves any timestamp or exemplar unread. */
   double value() {
-    skipBlanks();
-    int start = position;
-    while (position < line.length() && !Character.isWhitespace(line.charAt(position))) {
-      position++;
-    }
-    String word = line.substring(start, position);
+    String word = word(c -> !Character.isWhitespace(c));
     return switch (word.toLowerCase(Locale.ROOT)) {
       case "nan" -> Double.NaN;
       case "inf", "+inf" -> Double.POSITIVE_INFINITY;
@@ -63,7 +54,7 @@ final class LineScanner {
   }
 
   void end() {
-    skipBlanks();
+    skipWhile(Character::isWhitespace);
     if (position < line.length()) {
       throw expected("the end");
     }
@@ -114,19 +105,26 @@ final class LineScanner {
   }
 
   private boolean accept(String token) {
-    skipBlanks();
+    skipWhile(Character::isWhitespace);
     boolean follows = line.startsWith(token, position);
     position += follows ? token.length() : 0;
     return follows;
   }
 
-  private void skipBlanks() {
-    while (position < line.length() && Character.isWhitespace(line.charAt(position))) {
+  private String word(IntPredicate isInWord) {
+    skipWhile(Character::isWhitespace);
+    int start = position;
+    skipWhile(isInWord);
+    return line.substring(start, position);
+  }
+
+  private void skipWhile(IntPredicate matches) {
+    while (position < line.length() && matches.test(line.charAt(position))) {
       position++;
     }
   }
 
-  private static boolean isInName(char c) {
+  private static boolean isInName(int c) {
     return c == '_' || c == ':' || Character.isLetterOrDigit(c);
   }
 
