@@ -32,8 +32,11 @@ import org.jspecify.annotations.Nullable;
  * its certificate.
  *
  * <p>Immutable.
+ *
+ * @param id of the remote object. The registry's is all zeros.
  */
-final class JmxPort implements RMIServer {
+@SuppressWarnings("ArrayRecordComponent") // never compared
+record JmxPort(JmxHost host, int port, boolean usesTls, byte[] id) implements RMIServer {
   /** "JRMI", version 2, and one call on this connection. */
   private static final byte[] ONE_CALL = {'J', 'R', 'M', 'I', 0, 2, 0x4c};
 
@@ -59,20 +62,6 @@ final class JmxPort implements RMIServer {
   private static final int ID_BYTES = 22;
   private static final int MAX_REPLY_BYTES = 100_000;
   private static final int TIMEOUT_MILLIS = 60_000;
-
-  private final JmxHost host;
-  private final int port;
-  private final boolean usesTls;
-
-  /** Of the remote object. The registry's is all zeros. */
-  private final byte[] id;
-
-  private JmxPort(JmxHost host, int port, boolean usesTls, byte[] id) {
-    this.host = host;
-    this.port = port;
-    this.usesTls = usesTls;
-    this.id = id;
-  }
 
   /**
    * Finds the server in the registry at an address. The server is on the same port, unless the
@@ -124,14 +113,6 @@ final class JmxPort implements RMIServer {
     int stated = in.readInt();
     in.skipNBytes(in.available() - ID_BYTES - 2); // only a flag and an end marker follow the id
     return new JmxPort(host, stated, hasFactory, in.readNBytes(ID_BYTES));
-  }
-
-  int port() {
-    return port;
-  }
-
-  boolean usesTls() {
-    return usesTls;
   }
 
   @Override
