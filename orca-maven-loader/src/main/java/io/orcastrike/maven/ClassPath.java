@@ -2,7 +2,9 @@ package io.orcastrike.maven;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.eclipse.aether.artifact.Artifact;
 import org.eclipse.aether.artifact.ArtifactProperties;
 import org.eclipse.aether.collection.DependencyCollectionException;
@@ -10,6 +12,7 @@ import org.eclipse.aether.graph.Dependency;
 import org.eclipse.aether.graph.DependencyNode;
 import org.eclipse.aether.util.artifact.ArtifactIdUtils;
 import org.eclipse.aether.util.artifact.JavaScopes;
+import org.eclipse.aether.util.graph.visitor.PathRecordingDependencyVisitor;
 import org.eclipse.aether.util.graph.visitor.PreorderDependencyNodeConsumerVisitor;
 
 /**
@@ -41,28 +44,20 @@ record ClassPath(List<DependencyNode> nodes) {
 
   /** Formats the dependency path from the test to a library, as in {@code test -> a -> library}. */
   static String path(DependencyNode root, Artifact library) {
-    List<String> names = new ArrayList<>();
-    // A list of libraries has no artifact at its root.
-    for (DependencyNode top : root.getArtifact() == null ? root.getChildren() : List.of(root)) {
-      if (find(top, library, names)) {
-        break;
-      }
+    var paths =
+        new PathRecordingDependencyVisitor(
+            (node, _) ->
+                node.getArtifact() != null
+                    && ArtifactIdUtils.equalsId(node.getArtifact(), library));
+    root.accept(paths);
+    if (paths.getPaths().isEmpty()) {
+      return LocalArtifact.name(library);
     }
-    return String.join(" -> ", names.isEmpty() ? List.of(LocalArtifact.name(library)) : names);
-  }
-
-  private static boolean find(DependencyNode node, Artifact library, List<String> names) {
-    names.add(LocalArtifact.name(node.getArtifact()));
-    if (ArtifactIdUtils.equalsId(node.getArtifact(), library)) {
-      return true;
-    }
-    for (DependencyNode child : node.getChildren()) {
-      if (find(child, library, names)) {
-        return true;
-      }
-    }
-    names.remove(names.size() - 1);
-    return false;
+    return paths.getPaths().getFirst().stream()
+        .map(DependencyNode::getArtifact)
+        .filter(Objects::nonNull) // a list of libraries has no artifact at its root
+        .map(LocalArtifact::name)
+        .collect(Collectors.joining(" -> "));
   }
 
   /** Returns the path to the dependency that failed. Only the exception's message has it. */
