@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** A folder with a pom, compiled by Maven when something in it has changed. */
 class MavenModule extends TestProject {
@@ -87,21 +88,38 @@ class MavenModule extends TestProject {
    * options.
    */
   private String fingerprint(List<Path> roots, List<Path> classPath) throws IOException {
-    Fingerprint print = new Fingerprint();
+    List<Path> files = new ArrayList<>();
     for (Path above = folder; above != null; above = above.getParent()) {
-      print.add(above.resolve("pom.xml")); // a parent may be several folders up
+      files.add(above.resolve("pom.xml")); // a parent may be several folders up
     }
     for (Path entry : classPath) {
       if (isOfModule(entry)) {
         Path module = entry.resolve("../..").normalize();
-        print.add(module.resolve("pom.xml"));
-        print.addAll(module.resolve("src/main"));
+        files.add(module.resolve("pom.xml"));
+        files.addAll(filesBelow(module.resolve("src/main")));
       }
     }
     for (Path root : roots) {
-      print.addAll(root.resolve(ProjectTemplate.REPOSITORY_FOLDER));
+      files.addAll(filesBelow(root.resolve(ProjectTemplate.REPOSITORY_FOLDER)));
     }
-    return print.text() + options;
+    StringBuilder text = new StringBuilder();
+    for (Path file : files) {
+      if (Files.exists(file)) {
+        long time = Files.getLastModifiedTime(file).toMillis();
+        text.append("%s %s %s\n".formatted(file, Files.size(file), time));
+      }
+    }
+    return text.toString() + options;
+  }
+
+  /** Returns all files below a folder, if there is one. */
+  private static List<Path> filesBelow(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.walk(folder)) {
+      return files.filter(Files::isRegularFile).sorted().toList();
+    }
   }
 
   /** The folders of the builds that list this module, from the topmost down to its own. */
