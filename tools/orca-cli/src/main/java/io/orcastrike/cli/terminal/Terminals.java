@@ -12,6 +12,7 @@ final class Terminals {
   /**
    * @param stream 1 for standard output, 2 for standard error
    */
+  @SuppressWarnings("SystemConsoleNull") // isTerminal is asked too
   static boolean isTerminal(int stream) {
     Path descriptor = Path.of("/proc/self/fd/" + stream);
     try {
@@ -24,7 +25,9 @@ final class Terminals {
     } catch (IOException _) {
       return false;
     }
-    return Streams.HAVE_CONSOLE;
+    // The fallback without /proc. The JDK's check is slow and covers both streams together.
+    Console console = System.console();
+    return console != null && console.isTerminal();
   }
 
   /** Tells whether this process gets keyboard input. A background job does not. */
@@ -40,17 +43,6 @@ final class Terminals {
       return fields[2].equals(fields[5]); // its process group is the terminal's
     } catch (IOException _) {
       return true; // no /proc here
-    }
-  }
-
-  /** The fallback without /proc. The JDK's check is slow and covers both streams together. */
-  private static final class Streams {
-    static final boolean HAVE_CONSOLE = haveConsole();
-
-    @SuppressWarnings("SystemConsoleNull") // isTerminal is asked too
-    private static boolean haveConsole() {
-      Console console = System.console();
-      return console != null && console.isTerminal();
     }
   }
 }
