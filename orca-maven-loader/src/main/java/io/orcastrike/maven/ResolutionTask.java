@@ -5,7 +5,6 @@ import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.spi.TestNotFoundException;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 
@@ -61,11 +60,8 @@ final class ResolutionTask {
       Repositories repositories,
       DownloadProgress progress) {
     return TestNotFoundException.of(
-        String.format(
-            Locale.ROOT,
-            "%s and its dependencies exceed the download limit of %,d bytes",
-            wanted,
-            options.maxBytes()),
+        "%s and its dependencies exceed the download limit of %s bytes"
+            .formatted(wanted, Formats.count(options.maxBytes())),
         repositories.described(),
         "the wrong artifact, or dependencies that a load test does not need; " + progress.text(),
         "mvn dependency:tree, to see where they come from");

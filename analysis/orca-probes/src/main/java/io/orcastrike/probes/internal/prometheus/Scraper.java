@@ -2,6 +2,7 @@ package io.orcastrike.probes.internal.prometheus;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.net.ConnectionError;
 import io.orcastrike.core.internal.net.TimeLimit;
 import io.orcastrike.spi.Probe.Recorder;
@@ -9,7 +10,6 @@ import java.net.ConnectException;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -159,12 +159,8 @@ public final class Scraper implements AutoCloseable {
     }
     if (failures > 0) {
       recorder.warn(
-          String.format(
-              Locale.ROOT,
-              "%,d of %,d scrapes failed: %s",
-              failures,
-              failures + successes,
-              failure));
+          "%s of %s scrapes failed: %s"
+              .formatted(Formats.count(failures), Formats.count(failures + successes), failure));
     }
     pages.end();
   }

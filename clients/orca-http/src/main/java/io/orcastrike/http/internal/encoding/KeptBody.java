@@ -2,13 +2,13 @@ package io.orcastrike.http.internal.encoding;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.orcastrike.api.internal.Formats;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -113,11 +113,7 @@ public final class KeptBody {
 
   public static IOException tooLarge(long maxBytes, String call) {
     return new IOException(
-        String.format(
-            Locale.ROOT,
-            "response body exceeds %,d bytes: use streaming(...), discardBody() or maxBody(...)"
-                + " (%s)",
-            maxBytes,
-            call));
+        "response body exceeds %s bytes: use streaming(...), discardBody() or maxBody(...) (%s)"
+            .formatted(Formats.count(maxBytes), call));
   }
 }

@@ -1,5 +1,6 @@
 package io.orcastrike.http.internal.wire;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.http.internal.socket.Expirable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -127,12 +128,8 @@ public final class WireResponse implements AutoCloseable {
 
   private ResponseTooLargeException tooLarge(long maxBytes, String was) {
     return new ResponseTooLargeException(
-        String.format(
-            Locale.ROOT,
-            "response body from %s exceeds %,d bytes (was %s)",
-            origin,
-            maxBytes,
-            was));
+        "response body from %s exceeds %s bytes (was %s)"
+            .formatted(origin, Formats.count(maxBytes), was));
   }
 
   /** The body of a response while a protocol reads it. */
