@@ -21,7 +21,11 @@ import java.util.regex.Pattern;
  *
  * <p>A parameter named {@code deviations} is the significance threshold in standard deviations.
  */
-final class FigureComparer {
+record FigureComparer(
+    List<RunSamples> allBefore,
+    List<RunSamples> allAfter,
+    History history,
+    CompareSettings settings) {
   /**
    * The significance for error rates, in standard deviations. It is low, because a healthy run has
    * no errors at all: a rise from 0 of 40 to 5 of 40 must count.
@@ -49,11 +53,6 @@ final class FigureComparer {
   private static final Pattern MILLIS = Pattern.compile("((\\b|_)(ms|millis)|Ms|Millis)\\W?$");
 
   private static final int BISECTIONS = 20;
-
-  private final List<RunSamples> allBefore;
-  private final List<RunSamples> allAfter;
-  private final History history;
-  private final CompareSettings settings;
 
   /**
    * How a figure changed.
@@ -95,14 +94,6 @@ final class FigureComparer {
    * @param minMicros the smallest difference that matters
    */
   private record Percentile(Selector key, Kind kind, double percent, double minMicros) {}
-
-  FigureComparer(
-      List<RunSamples> before, List<RunSamples> after, History history, CompareSettings settings) {
-    this.allBefore = before;
-    this.allAfter = after;
-    this.history = history;
-    this.settings = settings;
-  }
 
   Optional<Rating> errors(Selector key) {
     return share(key, Kind.ERRORS, "errors", run -> run.errors(key));

@@ -49,16 +49,8 @@ import org.jspecify.annotations.Nullable;
  * A {@code .java} file, compiled in memory with the classes beside it that it uses, and the
  * libraries that its //DEPS lines name.
  */
-public final class JavaSource {
+public record JavaSource(Path file, MavenLoader maven) {
   private static final int MAX_MISTAKES = 10;
-
-  private final Path file;
-  private final MavenLoader maven;
-
-  public JavaSource(Path file, MavenLoader maven) {
-    this.file = file;
-    this.maven = maven;
-  }
 
   /** Like {@link #compile()}, and says so on a console. */
   public Compiled compile(Console console) throws CliException {
