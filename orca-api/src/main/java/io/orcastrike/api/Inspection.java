@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the engine and other tools read access to plans and their parts. A load test does not need
@@ -110,9 +111,11 @@ public final class Inspection {
     return parameters.revealed();
   }
 
-  /** Tells whether one of those secrets was turned into its mask, as by joining it to a string. */
-  public static boolean hasPrintedSecret(Parameters parameters) {
-    return parameters.wasSecretPrinted.get();
+  /**
+   * Tells whether a secret was turned into its mask: one of a test, or with null any in this JVM.
+   */
+  public static boolean hasPrintedSecret(@Nullable Parameters parameters) {
+    return parameters == null ? Secret.wasAnyPrinted : parameters.wasSecretPrinted.get();
   }
 
   /** Returns the given values, and the defaults so far, whose names say that they are secrets. */

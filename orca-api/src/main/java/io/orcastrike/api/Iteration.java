@@ -57,6 +57,9 @@ public interface Iteration {
    *
    * <p>Outside of a run, as in {@code orca check --once}, each call site gets true only the first
    * time, so a loop runs once.
+   *
+   * @throws RequirementException if a request of the lap that it ends was redirected to a login
+   *     page, and no login has followed
    */
   boolean isActive();
 

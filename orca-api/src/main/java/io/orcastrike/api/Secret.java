@@ -1,6 +1,5 @@
 package io.orcastrike.api;
 
-import io.orcastrike.api.internal.JoinGuard;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -9,6 +8,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * <p>Safe for use by many threads.
  */
 public final class Secret {
+  static volatile boolean wasAnyPrinted;
+
   private final String value;
 
   /** Shared by the secrets of a test. */
@@ -31,6 +32,7 @@ public final class Secret {
   @Override
   public String toString() {
     wasPrinted.set(true);
-    return JoinGuard.printSecret();
+    wasAnyPrinted = true;
+    return "***";
   }
 }

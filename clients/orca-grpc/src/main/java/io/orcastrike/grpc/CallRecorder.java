@@ -67,7 +67,7 @@ final class CallRecorder {
   }
 
   void sent(Object message) {
-    settings.guard().checkPrinted(message, "message");
+    settings.guard().check(null, () -> String.valueOf(message), "message");
     request = message;
   }
 

@@ -10,7 +10,7 @@ import io.grpc.Status;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.client.ClientIteration;
-import io.orcastrike.api.internal.JoinGuard;
+import io.orcastrike.api.client.JoinGuard;
 import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +81,7 @@ record CallSettings(
   /** Adds the headers to those of an iteration's call. */
   void addTo(Metadata sent, Iteration iteration) {
     sent.merge(headers);
-    guard.checkPrinted(sent, "headers");
+    guard.check(ClientIteration.of(iteration), sent::toString, "headers");
     if (traced && !sent.containsKey(TRACEPARENT)) {
       ClientIteration.of(iteration).traceparent().ifPresent(value -> sent.put(TRACEPARENT, value));
     }

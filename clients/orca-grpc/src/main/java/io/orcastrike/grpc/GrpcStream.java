@@ -183,7 +183,7 @@ public final class GrpcStream<Q, R> implements Conversation<R> {
 
   /** Returns false if the stream has ended. */
   private boolean write(Q message) {
-    settings.guard().checkPrinted(message, "message");
+    settings.guard().check(null, () -> String.valueOf(message), "message");
     Iteration iteration = state.iteration();
     synchronized (call) {
       if (!isWritable()) {

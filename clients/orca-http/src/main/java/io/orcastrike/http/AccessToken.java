@@ -2,7 +2,7 @@ package io.orcastrike.http;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
-import io.orcastrike.api.internal.JoinGuard;
+import io.orcastrike.api.client.JoinGuard;
 import io.orcastrike.http.internal.session.Client;
 import io.orcastrike.http.internal.session.TokenSource;
 import java.io.IOException;

@@ -9,9 +9,9 @@ import io.orcastrike.api.Secret;
 import io.orcastrike.api.UsageException;
 import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.client.JoinGuard;
 import io.orcastrike.api.internal.BasicAuth;
 import io.orcastrike.api.internal.InvalidArgumentException;
-import io.orcastrike.api.internal.JoinGuard;
 import io.orcastrike.api.internal.PercentEncoding;
 import io.orcastrike.api.internal.WaitTimes;
 import io.orcastrike.http.internal.call.Call;
@@ -75,7 +75,6 @@ public final class HttpCall {
   private final CallDefaults defaults;
   private final @Nullable String step;
   private final BuiltCall built;
-
   private List<HeaderField> headers = List.of();
   private List<TokenUse> tokens = List.of();
   private @Nullable StringBuilder query;
@@ -107,7 +106,6 @@ public final class HttpCall {
         session.isMeasured()
             ? ClientIteration.of(session.iteration()).built(step == null ? "" : step)
             : () -> {};
-
     this.timeouts = session.settings().wire().timeouts();
     this.redirects = session.settings().redirects();
     this.continues = defaults.continues();
@@ -211,12 +209,12 @@ public final class HttpCall {
 
   /** Sends a form, given as alternating names and values. Values are taken as by {@link #query}. */
   public HttpCall form(Object... namesAndValues) {
-    return body(FormEncoding.of(namesAndValues), FormEncoding.TYPE);
+    return textBody(FormEncoding.of(namesAndValues), FormEncoding.TYPE);
   }
 
   /** Sends a form. Values are taken as by {@link #query}. */
   public HttpCall form(Map<String, ?> fields) {
-    return body(FormEncoding.of(fields), FormEncoding.TYPE);
+    return textBody(FormEncoding.of(fields), FormEncoding.TYPE);
   }
 
   /** Adds a Basic authentication header, which is not forwarded to other origins. */
@@ -298,7 +296,7 @@ public final class HttpCall {
 
   private HttpCall jsonBody(byte[] json) {
     String type = session.headers().first("Content-Type");
-    return body(
+    return textBody(
         json, type != null && isJson(type) ? CHARSET.matcher(type).replaceFirst("UTF-8") : JSON);
   }
 
@@ -315,7 +313,6 @@ public final class HttpCall {
    * such as {@code multipart/related}, Orca sets the boundary in it.
    */
   public HttpCall multipart(Part... parts) {
-
     boundary = "orca-" + UUID.randomUUID();
     return body(
         Part.multipart(boundary, List.of(parts), session.client().files()), "multipart/form-data");
@@ -331,7 +328,7 @@ public final class HttpCall {
   public HttpCall body(String text, String type) {
     Matcher named = CHARSET.matcher(type);
     if (!named.find()) {
-      return body(text.getBytes(UTF_8), type);
+      return textBody(text.getBytes(UTF_8), type);
     }
     Charset charset = Charset.forName(named.group().replace("\"", "").strip(), null);
     if (charset == null || !charset.newEncoder().canEncode(text)) {
@@ -341,7 +338,7 @@ public final class HttpCall {
                   HeaderField.quoted(type),
                   charset == null ? "unknown charset" : "the charset lacks a character"));
     }
-    return body(text.getBytes(charset), type);
+    return textBody(text.getBytes(charset), type);
   }
 
   /** Sends bytes, which must not change meanwhile. An empty type sends no {@code Content-Type}. */
@@ -365,6 +362,10 @@ public final class HttpCall {
     return body(new CallBody.Streamed(writer::writeTo), type);
   }
 
+  private HttpCall textBody(byte[] text, String type) {
+    return body(new CallBody.Bytes(text, true), type);
+  }
+
   private HttpCall body(CallBody content, String type) {
     if (changed().body != null) {
       throw new IllegalStateException("request body is already set");
@@ -373,7 +374,7 @@ public final class HttpCall {
     if (!type.isEmpty() && !DefaultHeaders.isAmong(headers, "Content-Type")) {
       headers = plus(headers, new HeaderField("Content-Type", type));
     }
-    return changed();
+    return this;
   }
 
   /**
@@ -613,7 +614,7 @@ public final class HttpCall {
       switch (form.encoding()) {
         case "multipart/form-data" -> multipart(form.parts());
         case "text/plain" -> body(form.plainText(), "text/plain");
-        default -> body(form.urlEncoded().getBytes(ISO_8859_1), FormEncoding.TYPE);
+        default -> textBody(form.urlEncoded().getBytes(ISO_8859_1), FormEncoding.TYPE);
       }
     }
     String written = new RequestAddress(address.origin(), address.plainPath()).url();

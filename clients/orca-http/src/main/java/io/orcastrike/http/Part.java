@@ -52,10 +52,9 @@ public final class Part {
 
   /** Returns a field of a form. The value is taken as by {@link HttpCall#query}. */
   public static Part field(String name, Object value) {
-
     List<CallBody> values =
         ValueText.each(value, name).stream()
-            .<CallBody>map(text -> new CallBody.Bytes(text.getBytes(UTF_8)))
+            .<CallBody>map(text -> new CallBody.Bytes(text.getBytes(UTF_8), true))
             .toList();
     return new Part(name, null, null, _ -> values, UTF_8);
   }

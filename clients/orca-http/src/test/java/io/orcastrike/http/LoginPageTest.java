@@ -154,7 +154,8 @@ class LoginPageTest {
     "a, /orders?do=doLogoff, true",
     "Log out, /orders, true",
     "a, /orders/catalog-outlet, false",
-    "blog outage, /orders, false"
+    "blog outage, /orders, false",
+    "sign off, /orders/7/sign-off, false"
   })
   void passesOnlyARequestThatSaysThatItLogsOut(String name, String path, boolean logsOut) {
     assertThat(failure(user -> user.step(name).post(path)).isEmpty()).isEqualTo(logsOut);
@@ -238,9 +239,26 @@ class LoginPageTest {
   @Test
   void passesALoginThatLeadsToAFormForChangingThePassword() {
     page("/home", FORM.replace("/session", "/profile")).redirect("/cart", "/home");
+    redirect("/login", "/home");
 
-    assertPasses(user -> send(user, "LOGIN /session"));
-    assertFails(user -> send(user, "LOGIN /session", "GET /cart"));
+    assertPasses(user -> send(user, "LOGIN /login"));
+    assertFails(user -> send(user, "LOGIN /login", "GET /cart"));
+  }
+
+  @Test
+  void failsAWriteWithAPasswordThatEndsAtALoginBesideARegistration() {
+    assertFails(user -> send(user, "LOGIN /orders"));
+
+    page("/gate", FORM + "<form><input type=password name=a><input type=password name=b></form>");
+    assertFails(user -> send(user, "LOGIN /orders"));
+  }
+
+  @Test
+  void passesAListInJsonToWhichANewPasswordWasSent() {
+    target.on("/users", each -> Target.answer(each, 200, "[]", "Content-Type", "application/json"));
+    redirect("/users/7", "/users");
+
+    assertPasses(user -> send(user, "LOGIN /users", "DELETE /users/7"));
   }
 
   @Test

@@ -86,7 +86,7 @@ class WhatIsSentTest {
               () -> user.request().header("Authorization", text).get("/"),
               () -> user.request().basicAuth("ann", text).get("/"),
               () -> user.request().query("key", text).get("/"),
-              () -> user.get("/keys/" + value),
+              () -> user.get("/bot" + value + "/send"),
               () -> user.get("/keys/{key}", text),
               () -> user.request().form("key", text).post("/"),
               () -> user.request().json("{\"key\": \"%s\"}".formatted(value)).post("/"),
@@ -128,7 +128,7 @@ class WhatIsSentTest {
     assertThat(secret).hasToString("***");
 
     user.request().body("***bold*** card **** 4242", "text/markdown").post("/");
-    user.request().body("\0 *** ".getBytes(UTF_8), "image/png").post("/");
+    user.request().body(" *** ".getBytes(UTF_8), "text/markdown").post("/");
 
     assertThat(target.asked()).hasSize(2);
   }

@@ -9,7 +9,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What an iteration offers to a protocol client.
@@ -96,17 +95,7 @@ public interface ClientIteration {
    */
   BuiltCall built(String step);
 
-  /**
-   * Reports a request that has ended at a login page, as one does that opens it. Unless a client
-   * reports {@link #loggingIn} first, the iteration fails when its body returns, or when {@link
-   * Iteration#isActive} ends a lap.
-   *
-   * @param otherwise thrown at once if 100 requests already await a login
-   * @param request the request, if it is to be recorded only then, so that it can fail too
-   */
-  void awaitLogin(RuntimeException otherwise, @Nullable DeferredRequest request);
-
-  /** Tells whether the iteration {@linkplain #awaitLogin awaits a login}. */
+  /** Tells whether the iteration {@linkplain ClientRequest#awaitLogin awaits a login}. */
   boolean awaitsLogin();
 
   /** Reports that the user sends a password. */

@@ -86,7 +86,7 @@ public interface ClientRequest {
    * Leaves it to the returned object to record this request, if {@link #run} succeeds. A request
    * that is still unrecorded at the end of its iteration gets the time of its run.
    *
-   * @throws IllegalStateException if the request has been recorded
+   * @throws IllegalStateException if the request has begun or been recorded
    */
   DeferredRequest defer();
 
@@ -119,6 +119,16 @@ public interface ClientRequest {
    *     name end there
    */
   void redirected(String path, boolean expected);
+
+  /**
+   * Reports that a running request has ended at a login page, as one does that opens it. Unless a
+   * client reports {@link ClientIteration#loggingIn} first, the iteration fails when its body
+   * returns, or when {@link Iteration#isActive} ends a lap.
+   *
+   * @param otherwise thrown at once if 100 requests already await a login
+   * @param holdsBack whether the request is recorded only then, so that it can fail too
+   */
+  void awaitLogin(RuntimeException otherwise, boolean holdsBack);
 
   /**
    * Dates back the end of a running request to when the last byte of its response was read,

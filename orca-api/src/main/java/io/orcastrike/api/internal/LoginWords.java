@@ -10,9 +10,11 @@ public final class LoginWords {
   private static final Pattern IN =
       Pattern.compile("(?i)(?<![a-z])(log|sign)[-_]?(in|on)(?![a-z])");
 
+  /** To sign off may be to approve. */
   private static final Pattern OUT =
       Pattern.compile(
-          "(?i:(?:(?<![a-z])(?:log|sign)(?:s|g?ed|g?ing)?[-_ +]|log|sign)(?:out|off))(?![a-z])");
+          "(?i:(?<![a-z])(?:log|sign)(?:s|g?ed|g?ing)?[-_ +]out|(?<![a-z])log[-_"
+              + " +]off|logoff|(?:log|sign)out)(?![a-z])");
 
   private static final Pattern PAGE =
       Pattern.compile(

@@ -4,7 +4,6 @@ import static io.orcastrike.http2.internal.WebSocketChannel.LOST;
 import static io.orcastrike.http2.internal.WebSocketChannel.NORMAL;
 import static io.orcastrike.http2.internal.WebSocketChannel.NO_CODE;
 import static io.orcastrike.http2.internal.WebSocketChannel.TOO_BIG;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.internal.Formats;
@@ -140,9 +139,6 @@ final class Connection implements WebSocketChannel.Events {
 
   /** Sends a message. Blocks while the server is behind with reading. */
   void send(boolean isText, byte[] content) throws IOException, InterruptedException {
-    if (isText && settings.guard().isAlert(null)) {
-      settings.guard().check(null, new String(content, UTF_8), "message");
-    }
     if (Thread.interrupted()) {
       throw new InterruptedException("interrupted before sending to " + state.name());
     }

@@ -1,6 +1,6 @@
 package io.orcastrike.http.websocket;
 
-import io.orcastrike.api.internal.JoinGuard;
+import io.orcastrike.api.client.JoinGuard;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -84,6 +84,15 @@ public final class WebSocket implements Conversation<String> {
 
   void send(boolean isText, byte[] bytes, Object shown) throws IOException, InterruptedException {
     Iteration iteration = caller();
+    if (isText) {
+      connection
+          .settings
+          .guard()
+          .check(
+              iteration == null ? null : ClientIteration.of(iteration),
+              () -> new String(bytes, UTF_8),
+              "message");
+    }
     connection.send(isText, bytes);
     showSent(iteration, shown);
   }
@@ -115,6 +124,7 @@ public final class WebSocket implements Conversation<String> {
    * @throws IllegalStateException if this socket already sends a message at an interval
    */
   public void sendEvery(Duration interval, String text) {
+    connection.settings.guard().check(null, () -> text, "message");
     byte[] bytes = text.getBytes(UTF_8);
     connection.sendEvery(interval, true, () -> bytes);
   }

@@ -4,7 +4,7 @@ import io.orcastrike.api.DroneContext;
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Iteration;
 import io.orcastrike.api.client.ClientContext;
-import io.orcastrike.api.internal.JoinGuard;
+import io.orcastrike.api.client.JoinGuard;
 import io.orcastrike.api.internal.WaitTimes;
 import io.orcastrike.api.internal.conversation.UserConversations;
 import io.orcastrike.http.HttpCall;

@@ -1,8 +1,7 @@
 package io.orcastrike.core.internal.engine;
 
-import io.orcastrike.api.client.DeferredRequest;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,17 +13,21 @@ final class AwaitedLogin {
   /** A user who has seen the login page this often is not about to log in. */
   private static final int MAX_REQUESTS = 100;
 
-  private record Request(RuntimeException failure, @Nullable DeferredRequest held, long end) {}
+  private record Request(RuntimeException failure, @Nullable Deferral held) {
+    void record(boolean hasFailed) {
+      if (held != null) {
+        held.recordRun(hasFailed ? failure : null);
+      }
+    }
+  }
 
   private volatile List<Request> requests = List.of();
 
-  synchronized void add(RuntimeException failure, @Nullable DeferredRequest held) {
+  synchronized void add(RuntimeException failure, @Nullable Deferral held) {
     if (requests.size() == MAX_REQUESTS) {
       throw failure;
     }
-    List<Request> more = new ArrayList<>(requests);
-    more.add(new Request(failure, held, System.nanoTime()));
-    requests = more;
+    requests = Stream.concat(requests.stream(), Stream.of(new Request(failure, held))).toList();
   }
 
   boolean isAwaited() {
@@ -33,18 +36,25 @@ final class AwaitedLogin {
 
   /** Records the requests that are held back. Without a login, returns the first one's failure. */
   @Nullable RuntimeException end(boolean hasLoggedIn) {
-    List<Request> ended = isAwaited() ? take() : List.of();
-    for (Request each : ended) {
-      if (each.held != null) {
-        each.held.record(each.end, hasLoggedIn ? null : each.failure);
-      }
-    }
+    List<Request> ended = take();
+    ended.forEach(each -> each.record(!hasLoggedIn));
     return hasLoggedIn || ended.isEmpty() ? null : ended.getFirst().failure;
   }
 
-  private synchronized List<Request> take() {
-    List<Request> taken = requests;
-    requests = List.of();
-    return taken;
+  /** Fails the requests of an iteration that is cut off. A login might have followed the last. */
+  void cutOff() {
+    List<Request> ended = take();
+    ended.forEach(each -> each.record(!each.equals(ended.getLast())));
+  }
+
+  private List<Request> take() {
+    if (!isAwaited()) {
+      return List.of();
+    }
+    synchronized (this) {
+      List<Request> taken = requests;
+      requests = List.of();
+      return taken;
+    }
   }
 }

@@ -170,6 +170,15 @@ final class Deferral implements DeferredRequest, DeferredRequests.Request {
     }
   }
 
+  /** Records the request with the time of its run, unless another thread does. */
+  void recordRun(@Nullable Throwable failure) {
+    Call run = all.unattended().remove(this);
+    if (run != null) {
+      steps.listener().stepExtended(step(), run.took(), failure);
+      steps.recordOnce(step(), new Call(failure, run.begin(), run.end(), run.took()));
+    }
+  }
+
   @Override
   public void recordLeft(Call run) {
     if (take() && run.outcome() != IterationOutcome.INTERRUPTED) {

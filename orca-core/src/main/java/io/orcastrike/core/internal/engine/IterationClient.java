@@ -7,7 +7,6 @@ import io.orcastrike.api.client.BuiltCall;
 import io.orcastrike.api.client.ClientIteration;
 import io.orcastrike.api.client.ClientRequest;
 import io.orcastrike.api.client.ConnectionRecorder;
-import io.orcastrike.api.client.DeferredRequest;
 import io.orcastrike.api.internal.LeakNames;
 import io.orcastrike.core.internal.metrics.Shortage;
 import io.orcastrike.result.IterationEvent;
@@ -31,7 +30,6 @@ final class IterationClient implements ClientIteration {
   private final IterationListener listener;
   private final EndActions endActions = new EndActions();
   private final BuiltCalls calls = new BuiltCalls();
-  private final AwaitedLogin login = new AwaitedLogin();
   private final GivenOptionals optionals = new GivenOptionals();
 
   /** Null until the first write, so that other iterations do not pay for it. */
@@ -94,26 +92,13 @@ final class IterationClient implements ClientIteration {
   }
 
   @Override
-  public void awaitLogin(RuntimeException otherwise, @Nullable DeferredRequest request) {
-    login.add(otherwise, request);
-  }
-
-  @Override
   public boolean awaitsLogin() {
-    return login.isAwaited();
+    return steps.login().isAwaited();
   }
 
   @Override
   public void loggingIn() {
-    login.end(true);
-  }
-
-  /** Throws if a login is still awaited. */
-  void requireLogin() {
-    RuntimeException failure = login.end(false);
-    if (failure != null) {
-      throw failure;
-    }
+    steps.login().end(true);
   }
 
   @Override
@@ -188,7 +173,7 @@ final class IterationClient implements ClientIteration {
   /** Runs the end actions, and returns the scenario's failure or else the first of theirs. */
   @Nullable Throwable runEndActions(@Nullable Throwable failure) {
     Throwable first = endActions.run(failure);
-    Throwable withoutLogin = login.end(false);
+    Throwable withoutLogin = state.hasEnded() ? null : steps.login().end(false);
     return first == null ? withoutLogin : first;
   }
 

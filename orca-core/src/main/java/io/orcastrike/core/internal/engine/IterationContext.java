@@ -89,7 +89,10 @@ final class IterationContext implements Iteration {
   public boolean isActive() {
     long now = steps.now();
     if (state.lapStart().isPresent()) {
-      client.requireLogin();
+      RuntimeException withoutLogin = state.hasEnded() ? null : steps.login().end(false);
+      if (withoutLogin != null) {
+        throw withoutLogin;
+      }
       steps.recorder().completedLap();
     }
     state.beginLap(now);

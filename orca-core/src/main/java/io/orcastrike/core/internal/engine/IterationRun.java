@@ -187,6 +187,7 @@ public final class IterationRun implements RunningIteration {
         workload.isWarmUp(call.end())
             || (outcome == IterationOutcome.INTERRUPTED
                 && workload.schedule().ignoresInterrupted());
+    steps.login().cutOff();
     steps.deferred().recordAll();
     recorder.ended(call, warm, delay());
     steps.recordUnnamed(call, warm);

@@ -100,7 +100,6 @@ final class IterationState {
   }
 
   void beginLap(long now) {
-
     lapStart = OptionalLong.of(now);
   }
 

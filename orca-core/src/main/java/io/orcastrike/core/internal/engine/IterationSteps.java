@@ -41,6 +41,7 @@ final class IterationSteps {
   private final CountedErrors counted = new CountedErrors();
   private final IterationTrace trace;
   private final DeferredRequests deferred = new DeferredRequests();
+  private final AwaitedLogin login = new AwaitedLogin();
 
   /** When a step last failed. */
   private volatile OptionalLong failedAt = OptionalLong.empty();
@@ -92,6 +93,10 @@ final class IterationSteps {
 
   StepRecorder stepRecorder() {
     return stepRecorder;
+  }
+
+  AwaitedLogin login() {
+    return login;
   }
 
   DeferredRequests deferred() {

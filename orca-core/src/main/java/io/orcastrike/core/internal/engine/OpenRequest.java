@@ -31,7 +31,6 @@ final class OpenRequest implements ClientRequest, StepReport {
   private boolean isWait;
   private boolean isSharedLogin;
   private boolean isUsed;
-
   private @Nullable Deferral deferral;
   private Duration timeout = Duration.ZERO;
   private long arrivedAt = Long.MAX_VALUE;
@@ -111,14 +110,20 @@ final class OpenRequest implements ClientRequest, StepReport {
 
   @Override
   public DeferredRequest defer() {
-    requireUnrecorded();
+    requireUnused();
     if (deferral == null) {
       deferral = new Deferral(steps, this::addReceivedBytes);
-      if (openStep != null) {
-        deferral.begin(openStep);
-      }
     }
     return deferral;
+  }
+
+  @Override
+  public void awaitLogin(RuntimeException otherwise, boolean holdsBack) {
+    if (holdsBack && deferral == null && openStep != null) {
+      deferral = new Deferral(steps, this::addReceivedBytes);
+      deferral.begin(openStep);
+    }
+    steps.login().add(otherwise, deferral);
   }
 
   @Override

@@ -38,7 +38,6 @@ public final class JournalMigrations {
     if (entry.path("settings") instanceof ObjectNode settings) {
       settings.putIfAbsent("smokeFailures", settings.arrayNode());
     }
-
     snapshots(entry).forEach(SecretsOfFormat9::maskSnapshot);
   }
 

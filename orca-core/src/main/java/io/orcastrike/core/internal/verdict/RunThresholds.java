@@ -126,7 +126,6 @@ final class RunThresholds {
       results.add(each.result());
       unmet.add(each);
     }
-
     List<ThresholdResult> ofData = new ArrayList<>(verified);
     leaks.breach(run, periods, results).ifPresent(ofData::add);
     for (ThresholdResult each : ofData) {

@@ -234,8 +234,8 @@ record Warnings(Measurements run) {
   }
 
   /**
-   * Returns a warning if only some requests of a name were redirected. An expired session does that
-   * to every page, so only the name with the most unexpected redirects is reported.
+   * Returns a warning if only some requests of a name were redirected. An expired session may do
+   * that to every page, so only the name with the most unexpected redirects is reported.
    */
   private Optional<Fault> someRedirected() {
     return run.whole().redirects(run.measured()).stream()

@@ -80,7 +80,6 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
     if (first.fault().orElse(null) instanceof Fault.Hang) {
       return new Hung();
     }
-
     Optional<Fault.UsersLeft> users = first.usersWhoLeft();
     if (users.isPresent()) {
       return new Abandoned(users.get());
@@ -112,7 +111,6 @@ record FailureHeadline(RunReport report, Breaches breaches, Failures failures) {
           "%s%s could not be reached"
               .formatted(report.info().targets().size() > 1 ? "a server of " : "", plan);
       case Hung() -> "%s hung at %s".formatted(plan, report.info().peak());
-
       case Abandoned(Fault.UsersLeft users) ->
           "%s users of %s left %s"
               .formatted(

@@ -101,7 +101,7 @@ public record Call(
 
   /**
    * Sends the call outside the load. Whatever would be counted as a failure is thrown, except for a
-   * 401 that a new token resolves.
+   * 401 that a new token resolves, and a read or a login that ends at a login page.
    */
   public Reply sendUnmeasured(Session session, BodyHandler handler)
       throws IOException, InterruptedException {

@@ -57,11 +57,13 @@ public final class HttpStep {
   /** Logs in if that is due, and then runs the step. */
   public Outcome run() throws IOException, InterruptedException {
     List<Token> tokens = call.logIn(session);
+    LoginWatch logins = LoginWatch.of(call, session);
     boolean hasFailed = true;
     request.describe(this::details);
     try {
       try {
-        receiver.record(request.timeout(call.request().timeouts().whole()), () -> exchange(tokens));
+        receiver.record(
+            request.timeout(call.request().timeouts().whole()), () -> exchange(tokens, logins));
         hasFailed = false;
       } catch (TokenRejectedException _) {
         // The failure is recorded, and the test goes on with the second response.
@@ -106,9 +108,9 @@ public final class HttpStep {
     return timings.details(first.mask().apply(first.hop().address().url()));
   }
 
-  private void exchange(List<Token> tokens) throws IOException, InterruptedException {
+  private void exchange(List<Token> tokens, LoginWatch logins)
+      throws IOException, InterruptedException {
     try {
-      LoginWatch logins = LoginWatch.of(call, session);
       Reply received = call.send(session, tokens, this::renew, timings, receiver);
       reply = received;
       request.note(received::summary);
@@ -124,7 +126,6 @@ public final class HttpStep {
       if (call.options().loadsResources().test(received)) {
         loadResources(received);
       }
-
       failIfRejected();
     } catch (LeakException e) {
       reply = e.reply();

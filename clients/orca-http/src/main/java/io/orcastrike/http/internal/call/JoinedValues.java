@@ -3,12 +3,13 @@ package io.orcastrike.http.internal.call;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.orcastrike.api.client.ClientIteration;
-import io.orcastrike.api.internal.JoinGuard;
+import io.orcastrike.api.client.JoinGuard;
 import io.orcastrike.api.internal.PercentEncoding;
 import io.orcastrike.api.internal.Tokens;
 import io.orcastrike.http.internal.encoding.FormEncoding;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.exchange.CallBody;
 import io.orcastrike.http.internal.exchange.Request;
 import io.orcastrike.http.internal.json.Json;
 import io.orcastrike.http.internal.session.Session;
@@ -26,23 +27,29 @@ public record JoinedValues(JoinGuard guard, @Nullable ClientIteration iteration)
       values.inTarget(request.target());
       values.inHeaders(request.headers());
       values.inHeaders(session.headers().fields());
-      request.texts().forEach(text -> values.inBody(text, request.header("Content-Type")));
+      request
+          .texts(CallBody.Bytes::isText)
+          .forEach(text -> values.inBody(text, request.header("Content-Type")));
     }
+  }
+
+  private void check(String text, String place) {
+    guard.check(iteration, () -> text, place);
   }
 
   private void inTarget(String target) {
     if (guard.mayRefuse(target)) {
       inFields(
           target.substring(RequestAddress.withoutQuery(target).length()).replaceFirst("^\\?", ""));
-      guard.check(iteration, PercentEncoding.decodeIfValid(target), "path");
+      check(PercentEncoding.decodeIfValid(target), "path");
     }
   }
 
   private void inHeaders(List<HeaderField> headers) {
     for (HeaderField each : headers) {
-      guard.check(iteration, each.value(), each.name());
+      check(each.value(), each.name());
       if (each.value().startsWith("Basic ")) {
-        guard.check(iteration, Tokens.inAuthorization(each.value()).getLast(), each.name());
+        check(Tokens.inAuthorization(each.value()).getLast(), each.name());
       }
     }
   }
@@ -55,15 +62,15 @@ public record JoinedValues(JoinGuard guard, @Nullable ClientIteration iteration)
       inFields(text);
     } else {
       // In JSON, the value is as it was if the test has joined the whole text, and else escaped.
-      guard.check(iteration, text, "body");
-      Json.forEachString(text.getBytes(UTF_8), each -> guard.check(iteration, each, "body"));
+      check(text, "body");
+      Json.forEachString(text.getBytes(UTF_8), each -> check(each, "body"));
     }
   }
 
   private void inFields(String encoded) {
     for (String field : encoded.split("&", -1)) {
       String text = PercentEncoding.decodeIfValid(field.replace('+', ' '));
-      guard.check(iteration, text, text.substring(0, Math.max(0, text.indexOf('='))));
+      check(text, text.substring(0, Math.max(0, text.indexOf('='))));
     }
   }
 }

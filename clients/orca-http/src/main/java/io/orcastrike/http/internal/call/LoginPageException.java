@@ -13,7 +13,7 @@ public final class LoginPageException extends RequirementException {
 
   LoginPageException(Reply reply, boolean awaitedLogin) {
     super("no login page");
-    this.reply = reply;
+    this.reply = new Reply(reply.request(), reply.status(), reply.head(), null); // without the page
     this.awaitedLogin = awaitedLogin;
   }
 

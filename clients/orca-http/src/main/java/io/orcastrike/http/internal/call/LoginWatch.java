@@ -30,7 +30,10 @@ record LoginWatch(Call call, Session session, boolean isLogin) {
     }
     boolean isLogin = pages.logsIn(request);
     UnaryOperator<String> secrets = request.mask().secrets();
-    if (isLogin || request.texts().stream().anyMatch(text -> !secrets.apply(text).equals(text))) {
+    if (isLogin
+        || request
+            .texts(LoginPages::mayBeForm)
+            .anyMatch(text -> !secrets.apply(text).equals(text))) {
       iteration.loggingIn();
       pages.openedUnderLoad();
     }
@@ -92,8 +95,7 @@ record LoginWatch(Call call, Session session, boolean isLogin) {
     if (request != null) {
       // A request that is held back counts in a later second. Spare those that open the login.
       boolean opensLogin = pages.isOpenedUnderLoad() && !session.state().isLoggedIn();
-      ClientIteration.of(session.iteration())
-          .awaitLogin(new LoginPageException(reply, true), opensLogin ? null : request.defer());
+      request.awaitLogin(new LoginPageException(reply, true), !opensLogin);
     }
     return false;
   }

@@ -2,7 +2,7 @@ package io.orcastrike.http.internal.encoding;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.orcastrike.api.internal.JoinGuard;
+import io.orcastrike.api.client.JoinGuard;
 import io.orcastrike.api.internal.PercentEncoding;
 import java.util.List;
 import java.util.Locale;

@@ -23,9 +23,13 @@ public sealed interface CallBody extends RequestBody {
     return true;
   }
 
-  /** Bytes in memory. */
+  /** Bytes in memory, which the test may have given as text. */
   @SuppressWarnings("ArrayRecordComponent") // never compared; a copy costs time
-  record Bytes(byte[] content) implements CallBody {
+  record Bytes(byte[] content, boolean isText) implements CallBody {
+    public Bytes(byte[] content) {
+      this(content, false);
+    }
+
     @Override
     public OptionalLong length() {
       return OptionalLong.of(content.length);

@@ -1,6 +1,6 @@
 package io.orcastrike.http.internal.exchange;
 
-import io.orcastrike.api.internal.JoinGuard;
+import io.orcastrike.api.client.JoinGuard;
 import io.orcastrike.http.internal.encoding.HeaderField;
 import io.orcastrike.http.internal.encoding.RequestHead;
 import io.orcastrike.http.internal.wire.Origin;

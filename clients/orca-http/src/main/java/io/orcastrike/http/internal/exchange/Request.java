@@ -9,6 +9,7 @@ import io.orcastrike.http.internal.upgrade.Upgrade;
 import io.orcastrike.http.internal.wire.Timeouts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,14 +47,16 @@ public record Request(
     return DefaultHeaders.first(headers, name);
   }
 
-  /** Returns the body, or the parts of a form, unless it is a file, a stream or binary. */
-  public List<String> texts() {
+  /** Returns the body as text, or the parts of a form, if they are in memory and are wanted. */
+  public Stream<String> texts(Predicate<CallBody.Bytes> isWanted) {
     return (body instanceof CallBody.Multipart form
             ? form.pieces().stream()
             : Stream.ofNullable(body))
-        .map(each -> each instanceof CallBody.Bytes(byte[] bytes) ? new String(bytes, UTF_8) : "")
-        .filter(text -> !text.isEmpty() && text.indexOf(0) < 0)
-        .toList();
+        .map(
+            each ->
+                each instanceof CallBody.Bytes it && isWanted.test(it)
+                    ? new String(it.content(), UTF_8)
+                    : "");
   }
 
   /** Tells whether it goes to the origin that the client's credentials are for. */

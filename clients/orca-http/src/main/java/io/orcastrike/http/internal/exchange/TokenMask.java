@@ -173,7 +173,7 @@ public record TokenMask(
    */
   private static String start(@Nullable RequestBody body) {
     return switch (body) {
-      case CallBody.Bytes(byte[] bytes) ->
+      case CallBody.Bytes(byte[] bytes, _) ->
           new String(bytes, 0, Math.min(bytes.length, MAX_SEARCHED), UTF_8);
       case CallBody.Multipart(List<CallBody> pieces) ->
           pieces.stream().map(TokenMask::start).collect(joining());

@@ -1,8 +1,8 @@
 package io.orcastrike.http.internal.session;
 
 import io.orcastrike.api.Iteration;
+import io.orcastrike.api.client.JoinGuard;
 import io.orcastrike.api.client.Traffic;
-import io.orcastrike.api.internal.JoinGuard;
 import io.orcastrike.api.internal.PathIds;
 import io.orcastrike.http.internal.encoding.BoundedCache;
 import io.orcastrike.http.internal.encoding.RequestAddress;
@@ -61,7 +61,7 @@ public final class Client implements AutoCloseable {
         (_, _) -> {},
         _ -> {},
         UnaryOperator.identity(),
-        JoinGuard.WITHOUT_DRONE);
+        new JoinGuard(null));
   }
 
   /**

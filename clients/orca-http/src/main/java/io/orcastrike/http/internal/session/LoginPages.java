@@ -8,6 +8,7 @@ import io.orcastrike.api.internal.PercentEncoding;
 import io.orcastrike.api.internal.SecretNames;
 import io.orcastrike.http.internal.encoding.BoundedCache;
 import io.orcastrike.http.internal.encoding.RequestAddress;
+import io.orcastrike.http.internal.exchange.CallBody;
 import io.orcastrike.http.internal.exchange.Reply;
 import io.orcastrike.http.internal.exchange.Request;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jsoup.nodes.Element;
 
 /**
@@ -28,7 +28,7 @@ import org.jsoup.nodes.Element;
 public final class LoginPages {
   /** The name of a field in a multipart form, or else in any other form, JSON or GraphQL. */
   private static final Pattern FIELD =
-      Pattern.compile("(?<=name=\")[^\"]{1,64}|[\\w%$.-]{1,64}+(?=\"?\\s*[=:])");
+      Pattern.compile("(?<=name=\")[^\"]{1,64}|(?<![\\w%$.-])[\\w%$.-]++(?=\"?\\s*[=:])");
 
   /** Spares most pages the parser. */
   private static final Pattern PASSWORD_TYPE = Pattern.compile("(?i)type\\s*+=\\s*+[\"']?password");
@@ -40,6 +40,8 @@ public final class LoginPages {
 
   /** A page with more characters of text has content, and is no frame for a script's form. */
   private static final int MAX_TEXT_OF_FRAME = 300;
+
+  private static final int MAX_FORM_BYTES = 1_000_000;
 
   private final Map<String, Boolean> mayLogIn = new ConcurrentHashMap<>();
 
@@ -74,8 +76,14 @@ public final class LoginPages {
     return LoginWords.logsIn(write.hop().address().plainPath()) || sendsPassword(write);
   }
 
+  /** Tells whether a body is worth a search for a password, unlike a large upload. */
+  public static boolean mayBeForm(CallBody.Bytes body) {
+    return body.content().length <= MAX_FORM_BYTES;
+  }
+
   private boolean sendsPassword(Request write) {
-    return write.texts().stream()
+    return write
+        .texts(LoginPages::mayBeForm)
         .flatMap(text -> FIELD.matcher(text).results())
         .map(MatchResult::group)
         .distinct()
@@ -115,14 +123,20 @@ public final class LoginPages {
       return false;
     }
     // A page such as / or /docs may always lead to one below it, also just before a login.
-    if (isNamed || !isKnown(to) || to.isBelow(asked)) {
+    if (isNamed || !isKnown(to) || (first.hop().isSafe() && to.isBelow(asked))) {
       return isNamed;
     }
-    if (isSeen && reply.isHtml() && reply.document().tree().text().length() > MAX_TEXT_OF_FRAME) {
+    if (isSeen && hasContent(reply)) {
       put(pages, key(to), false);
       return false;
     }
     return true;
+  }
+
+  private static boolean hasContent(Reply page) {
+    return page.isHtml()
+        ? page.document().tree().text().length() > MAX_TEXT_OF_FRAME
+        : page.header("Content-Type").orElse("").contains("json");
   }
 
   private boolean isKnown(RequestAddress page) {
@@ -144,26 +158,23 @@ public final class LoginPages {
 
   /**
    * Tells whether a login has led to a page for changing the password, or a write has returned to
-   * one. Its form asks for the password twice or, after a login, does not go to a login. Any other
-   * call that ends there has missed its own page.
+   * one. Each of its forms asks for the password twice or, after a login that its path shows, goes
+   * elsewhere. Any other call that ends there has missed its own page.
    */
   private boolean changesPassword(Request first, RequestAddress page, List<Element> fields) {
-    List<Element> forms =
-        fields.stream().flatMap(field -> Stream.ofNullable(field.closest("form"))).toList();
-    boolean asksTwice = forms.stream().distinct().count() < forms.size();
-    if (!sendsPassword(first)) {
-      return asksTwice && page.isPageOf(first.hop().address(), true);
-    }
-    String login = first.hop().address().plainPath();
-    Predicate<String> isElsewhere = action -> !action.endsWith(login) && !LoginWords.logsIn(action);
-    return asksTwice
-        || (!isKnown(page)
-            && forms.stream()
-                    .filter(form -> !form.attr("action").isBlank())
-                    .map(form -> RequestAddress.plainPath(form.absUrl("action")))
-                    .filter(isElsewhere)
-                    .count()
-                == fields.size());
+    String asked = first.hop().address().plainPath();
+    boolean hasPassword = sendsPassword(first);
+    boolean isAfterLogin = hasPassword && LoginWords.logsIn(asked) && !isKnown(page);
+    Predicate<Element> changes =
+        form ->
+            form.select(PASSWORD).size() > 1
+                || (isAfterLogin
+                    && !form.attr("action").isBlank()
+                    && !LoginWords.logsIn(RequestAddress.plainPath(form.absUrl("action"))));
+    return (hasPassword || page.isPageOf(first.hop().address(), true))
+        && fields.stream()
+            .map(field -> field.closest("form"))
+            .allMatch(form -> form != null && changes.test(form));
   }
 
   private static String key(RequestAddress page) {

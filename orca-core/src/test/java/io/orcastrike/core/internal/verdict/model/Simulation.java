@@ -285,7 +285,6 @@ final class Simulation {
           random.nextDouble() < (is(Fault.Type.ERRORS) ? fault.amount() : design.errors());
       Harm harm = delay == 0 ? Harm.NONE : Harm.DELAYED;
       harm = delay >= Math.max(2, 3 * step().median()) ? Harm.SLOW : harm;
-
       request = new Open(begin, is(Fault.Type.WRONG_ANSWERS) ? Harm.WRONG : harm);
 
       double deadline = design.timeout() == 0 ? Double.POSITIVE_INFINITY : now + design.timeout();

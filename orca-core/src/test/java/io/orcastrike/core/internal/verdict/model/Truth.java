@@ -572,7 +572,6 @@ final class Truth {
           step + " never succeeded",
           onlyFail(only(counted, call -> !mayAlwaysFail(call, namesIt)), min));
       rule(step + " hung", failsForGood(load, calls));
-
       rule(step + " errors", fail(only(counted, call -> !isLifted(call)), 0.1, min));
 
       // A pass names a request that failed more often than the plan chose.

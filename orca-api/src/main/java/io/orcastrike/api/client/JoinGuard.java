@@ -1,79 +1,67 @@
-package io.orcastrike.api.internal;
+package io.orcastrike.api.client;
 
+import io.orcastrike.api.Experimental;
 import io.orcastrike.api.Inspection;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.UsageException;
-import io.orcastrike.api.client.ClientIteration;
+import io.orcastrike.api.internal.ControlCharacters;
+import io.orcastrike.api.internal.InvalidArgumentException;
+import io.orcastrike.api.internal.Tokens;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses to send a text to which the test has joined a secret, an access token or an optional, as
- * in {@code "Bearer " + secret}. It searches only after the test has printed such a value, or
- * received an optional, so a text that merely looks like one is sent.
+ * Refuses a text to which the test has joined a secret, an access token or an optional, as in
+ * {@code "Bearer " + secret}. It searches only after the test has printed such a value, or received
+ * an optional, so a text that merely looks like one is sent.
  *
  * <p>Safe for use by many threads.
  *
  * @param parameters the test's; null if they are unknown, so that any secret in this JVM counts
  */
+@Experimental
 public record JoinGuard(@Nullable Parameters parameters) {
-  /** The guard of a client that was opened without a drone. */
-  public static final JoinGuard WITHOUT_DRONE = new JoinGuard(null);
-
   private static final String TOKEN = "AccessToken[not sent as text]";
 
-  /** Unlike the stars around a bold word in Markdown, or those of a masked card number. */
-  private static final Pattern SECRET = Pattern.compile("(?<![*\\p{L}\\d])\\*{3}(?![*\\p{L}\\d])");
+  /** Markdown's bold italics and a masked card number, or else a secret, which is the group. */
+  private static final Pattern STARS = Pattern.compile("\\*{3}\\p{L}[^*]*+\\*{3}|\\*{4,}|(\\*{3})");
 
-  private static volatile boolean wasSecretPrinted;
   private static volatile boolean wasTokenPrinted;
 
-  /** Returns the text of a secret. */
-  public static String printSecret() {
-    wasSecretPrinted = true;
-    return Tokens.MASK;
-  }
-
-  /** Returns the text of an access token. */
+  /** Returns the text that an access token shows in place of its value. */
   public static String printToken() {
     wasTokenPrinted = true;
     return TOKEN;
   }
 
-  private boolean hasPrintedSecret() {
-    return wasSecretPrinted && (parameters == null || Inspection.hasPrintedSecret(parameters));
-  }
-
   /** Tells whether any text needs a search. Outside the load, the iteration is null. */
   public boolean isAlert(@Nullable ClientIteration iteration) {
     return wasTokenPrinted
-        || hasPrintedSecret()
+        || Inspection.hasPrintedSecret(parameters)
         || (iteration != null && iteration.hasGivenOptional());
   }
 
   /** Tells whether an encoded text is worth decoding. No encoding changes the words looked for. */
   public boolean mayRefuse(String encoded) {
-    return hasPrintedSecret()
+    return Inspection.hasPrintedSecret(parameters)
         || encoded.contains("Optional")
         || (wasTokenPrinted && encoded.contains("AccessToken"));
-  }
-
-  /** Checks the text of a message, which is made only after a secret or a token was printed. */
-  public void checkPrinted(Object message, String place) {
-    if (isAlert(null)) {
-      check(null, String.valueOf(message), place);
-    }
   }
 
   /**
    * Checks a text that is about to be sent.
    *
+   * @param source called only if the guard {@linkplain #isAlert is alert}
    * @param place the name of the header or the field, for the message
    * @throws UsageException if a secret or a token was joined to it
-   * @throws InvalidArgumentException if an optional was, which the iteration has received
+   * @throws IllegalArgumentException if an optional was, which the iteration has received
    */
-  public void check(@Nullable ClientIteration iteration, String text, String place) {
-    if (hasPrintedSecret() && text.contains(Tokens.MASK) && SECRET.matcher(text).find()) {
+  public void check(@Nullable ClientIteration iteration, Supplier<String> source, String place) {
+    String text = isAlert(iteration) ? source.get() : "";
+    if (Inspection.hasPrintedSecret(parameters)
+        && text.contains(Tokens.MASK)
+        && STARS.matcher(text).results().anyMatch(stars -> stars.group(1) != null)) {
       throw new UsageException(
           refusal(
               "a Secret",
@@ -97,7 +85,7 @@ public record JoinGuard(@Nullable Parameters parameters) {
   /**
    * Checks a path or a header, in which the text of any optional is a mistake.
    *
-   * @throws InvalidArgumentException if it has one
+   * @throws IllegalArgumentException if it has one
    */
   public static void requireNoOptional(String text, String place) {
     if (text.contains("Optional[") || text.contains("Optional.empty")) {
@@ -106,11 +94,8 @@ public record JoinGuard(@Nullable Parameters parameters) {
   }
 
   private static InvalidArgumentException joinedOptional(String place) {
-    return new InvalidArgumentException(
-        refusal(
-            "an Optional",
-            place,
-            "add its value, as with orElseThrow() or json(\"/id\", String.class)"));
+    String remedy = "add its value, as with orElseThrow() or json(\"/id\", String.class)";
+    return new InvalidArgumentException(refusal("an Optional", place, remedy));
   }
 
   private static String refusal(String value, String place, String remedy) {
