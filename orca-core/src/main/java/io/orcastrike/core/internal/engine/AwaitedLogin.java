@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.engine;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -13,17 +14,16 @@ final class AwaitedLogin {
   /** A user who has seen the login page this often is not about to log in. */
   private static final int MAX_REQUESTS = 100;
 
-  private record Request(RuntimeException failure, @Nullable Deferral held) {
+  private record Request(RuntimeException failure, Consumer<@Nullable Throwable> held) {
     void record(boolean hasFailed) {
-      if (held != null) {
-        held.recordRun(hasFailed ? failure : null);
-      }
+      held.accept(hasFailed ? failure : null);
     }
   }
 
   private volatile List<Request> requests = List.of();
 
-  synchronized void add(RuntimeException failure, @Nullable Deferral held) {
+  /** Adds a request, with what records it if it is held back. */
+  synchronized void add(RuntimeException failure, Consumer<@Nullable Throwable> held) {
     if (requests.size() == MAX_REQUESTS) {
       throw failure;
     }

@@ -123,7 +123,7 @@ final class OpenRequest implements ClientRequest, StepReport {
       deferral = new Deferral(steps, this::addReceivedBytes);
       deferral.begin(openStep);
     }
-    steps.login().add(otherwise, deferral);
+    steps.login().add(otherwise, deferral == null ? _ -> {} : deferral::recordRun);
   }
 
   @Override

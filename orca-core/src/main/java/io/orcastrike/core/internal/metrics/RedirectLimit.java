@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>Safe for use by many threads.
  */
 public final class RedirectLimit {
-  private static final int MAX_PATHS_OF_REQUEST = 200;
+  private static final int MAX_PATHS_OF_REQUEST = 20;
   private static final int MAX_PATHS = 2_000;
 
   private final int sharers;

@@ -37,7 +37,7 @@ class RedirectTest {
     UnaryOperator<String> kept = path -> limit.admit(0, "post", new Redirect(path, true)).path();
 
     assertThat(IntStream.range(0, 5_000).mapToObj(i -> "/app/posts/" + i).map(kept).distinct())
-        .hasSize(201)
+        .hasSize(21)
         .endsWith(Stats.OTHER);
     assertThat(kept.apply("/app/posts/0")).isEqualTo("/app/posts/0");
     assertThat(limit.admit(0, "order", new Redirect("/thanks", true)).path()).isEqualTo("/thanks");

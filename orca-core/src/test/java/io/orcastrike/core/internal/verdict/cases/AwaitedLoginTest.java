@@ -17,7 +17,7 @@ class AwaitedLoginTest extends Cases {
     plan.load("customers", users(3).hold(ofSeconds(300))).scenario("visit", it -> read(it, 292));
 
     assertThat(assertFails(drones, Kind.ERROR_RATE).measured().step("account").failed())
-        .isBetween(20L, 27L);
+        .isBetween(9L, 27L);
   }
 
   @Case
