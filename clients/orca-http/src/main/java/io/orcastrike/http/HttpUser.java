@@ -140,6 +140,7 @@ public final class HttpUser {
    * @throws IllegalArgumentException if a {@code Cookie} header cannot hold the name or the value
    */
   public void setCookie(String name, String value) {
+    session.client().joinGuard().check(session.recorder(), () -> value, name);
     session.state().cookies().set(session.settings().origin(), name, value);
   }
 

@@ -40,7 +40,7 @@ class LoginPageTest {
   private static final String FORM =
       "<form method=post action=/session><input type='password' name=kennwort></form>";
   private static final String FRAME = "<div id=app></div><script src=/app.js></script>";
-  private static final String CONTENT = "<p>Tea, cake and more.</p>".repeat(30);
+  private static final String CONTENT = "<p>Tea, cake and more.</p>".repeat(100);
 
   private final Target target = new Target();
   private final Http http = Protocol.to(target.url()).connectionsPerUser(1).open();
@@ -116,6 +116,30 @@ class LoginPageTest {
 
     assertPasses(user -> send(user, "POST /u/login/name", "LOGIN /session"));
     assertFails(user -> send(user, "POST /u/login/name"));
+  }
+
+  @Test
+  void learnsThePageAtWhichAProviderAsksForTheName() throws Exception {
+    try (Target provider = new Target()) {
+      provider.on("/name", each -> Target.answer(each, 200, FRAME, "Content-Type", "text/html"));
+      provider.on("/next", each -> Target.answer(each, 303, "", "Location", "/word"));
+      provider.on("/word", each -> Target.answer(each, 200, FORM, "Content-Type", "text/html"));
+      redirect("/orders", provider.url() + "/name");
+      String[] login = {
+        "GET /orders", "POST " + provider.url() + "/next", "LOGIN " + provider.url() + "/done"
+      };
+
+      assertPasses(user -> send(user, login));
+      assertPasses(user -> send(user, login));
+      assertFails(user -> user.get("/orders"));
+    }
+  }
+
+  @Test
+  void failsAFormInTheMarginOfAnEmptyPage() {
+    page("/gate", "<img src=a.png><aside>Welcome" + FORM + "</aside>");
+
+    assertFails(user -> user.post("/orders"));
   }
 
   @Test
@@ -276,7 +300,12 @@ class LoginPageTest {
                 "Content-Type",
                 "text/html"));
 
-    assertPasses(user -> user.post("/settings"));
+    page("/me/password", settings)
+        .redirect("/me", "/me/password")
+        .redirect("/cart", "/me/password");
+
+    assertPasses(user -> send(user, "POST /settings", "GET /me"));
+    assertFails(user -> user.get("/cart"));
   }
 
   @Test

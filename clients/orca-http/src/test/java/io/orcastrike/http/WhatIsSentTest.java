@@ -93,6 +93,7 @@ class WhatIsSentTest {
               () -> user.request().json(Map.of("key", text)).post("/"),
               () -> user.request().body("<key>" + value + "</key>", "text/xml").post("/"),
               () -> user.request().multipart(Part.field("key", text)).post("/"),
+              () -> user.setCookie("sid", "v1." + value),
               () -> http.unmeasured().header("X-Key", text).get("/"),
               () -> client().header("X-Key", text).open(drone).user(it).get("/"));
 

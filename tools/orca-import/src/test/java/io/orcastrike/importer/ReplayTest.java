@@ -26,6 +26,26 @@ class ReplayTest {
   @TempDir Path folder;
 
   @Test
+  void expectsEachRedirectToALoginPage() throws Exception {
+    String source =
+        replay(
+            """
+            GET /account
+            302 | Location: /gate
+            GET /gate
+            200 | $HTML | <form method=post action=/in><input type=password name=kennwort></form>
+            POST /in | $FORM | kennwort=$P
+            200 | $HTML | hello
+            GET /admin
+            302 | Location: /staff
+            GET /staff
+            200 | $HTML | <form method=post action=/staff><input type=password name=pin></form>
+            """);
+
+    assertThat(source).contains("acceptStatus(302", "redirectedTo(\"/staff\")");
+  }
+
+  @Test
   void fillsFormsAsRecorded() throws Exception {
     String source =
         replay(

@@ -248,6 +248,7 @@ public final class WebSocket implements Conversation<String> {
    * nothing is sent.
    */
   public void sendAndClose(String text) throws IOException {
+    connection.settings.guard().check(null, () -> text, "message");
     sendAndClose(true, text.getBytes(UTF_8), text);
   }
 

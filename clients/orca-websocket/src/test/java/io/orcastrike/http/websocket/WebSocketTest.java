@@ -66,6 +66,7 @@ class WebSocketTest {
       String joined = "{\"key\": \"" + parameters.secret("key") + "\"}";
 
       assertThatThrownBy(() -> chat.send(joined)).isInstanceOf(UsageException.class);
+      assertThatThrownBy(() -> chat.sendAndClose(joined)).isInstanceOf(UsageException.class);
     }
   }
 

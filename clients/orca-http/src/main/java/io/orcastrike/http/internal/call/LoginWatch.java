@@ -52,14 +52,16 @@ record LoginWatch(Call call, Session session, boolean isLogin) {
       throws IOException {
     RedirectStep first = call.request().hop();
     LoginPages pages = session.client().loginPages();
+    RequestAddress before = session.mayHaveState() ? session.state().redirect() : null;
     if (isLogin) {
       pages.add(first.address());
-      Optional.ofNullable(session.state().redirect()).ifPresent(pages::add);
+      Optional.ofNullable(before).ifPresent(pages::add);
       session.state().isLoggedIn(true);
     }
     boolean isOwnPage = to != null && to.isPageOf(first.address(), reply.hop().redirects() > 1);
     boolean mayOpenLogin = to != null && first.isSafe() && !isOwnPage;
-    if (mayOpenLogin || session.mayHaveState()) {
+    boolean mayBeginLogin = before != null && answers(before);
+    if (mayOpenLogin || (before != null && !mayBeginLogin)) {
       session.state().redirect(mayOpenLogin ? to : null);
     }
     if (to == null || (isOwnPage && first.isSafe())) {
@@ -71,10 +73,23 @@ record LoginWatch(Call call, Session session, boolean isLogin) {
         && reply.status() < 400
         && pages.isLoginPage(call.request(), isLogin, to, reply)
         && !isExpected) {
-      return judgeAtLoginPage(reply, request);
+      return judgeAtLoginPage(reply, mayBeginLogin, request);
     }
     // A start page sends on the users who have logged in.
     return isExpected || (first.isSafe() && isStart(first.address()) && pages.isBehindLogin(to));
+  }
+
+  /**
+   * Tells whether a guest writes to the page, or the other server, to which it was just sent. A
+   * provider may ask for the name first.
+   */
+  private boolean answers(RequestAddress page) {
+    RedirectStep write = call.request().hop();
+    return !write.isSafe()
+        && !session.state().isLoggedIn()
+        && write.origin().equals(page.origin())
+        && (!page.origin().equals(session.settings().origin())
+            || write.address().plainPath().equals(page.plainPath()));
   }
 
   private boolean isStart(RequestAddress page) {
@@ -82,14 +97,15 @@ record LoginWatch(Call call, Session session, boolean isLogin) {
         || LoginWords.isPage(page.plainPath());
   }
 
-  private boolean judgeAtLoginPage(Reply reply, @Nullable ClientRequest request) {
+  private boolean judgeAtLoginPage(
+      Reply reply, boolean mayBeginLogin, @Nullable ClientRequest request) {
     Request first = call.request();
     LoginPages pages = session.client().loginPages();
     if (LoginWords.logsOut(first.target() + " " + call.name())) {
       session.state().isLoggedIn(false);
       return true;
     }
-    if (!first.hop().isSafe() && !pages.logsIn(first)) {
+    if (!first.hop().isSafe() && !mayBeginLogin && !pages.logsIn(first)) {
       throw new LoginPageException(reply, false);
     }
     if (request != null) {

@@ -39,7 +39,7 @@ public final class LoginPages {
   private static final String MARGINS = "header, nav, aside, footer, dialog:not([open])";
 
   /** A page with more characters of text has content, and is no frame for a script's form. */
-  private static final int MAX_TEXT_OF_FRAME = 300;
+  private static final int MAX_TEXT_OF_FRAME = 1_500;
 
   private static final int MAX_FORM_BYTES = 1_000_000;
 
@@ -115,7 +115,7 @@ public final class LoginPages {
     boolean isSeen = reply.body() != null && to.equals(reply.hop().address());
     boolean isNamed = LoginWords.isPage(to.plainPath());
     List<Element> fields = isSeen ? readPasswordFields(reply) : List.of();
-    if (fields.stream().anyMatch(field -> isNamed || field.closest(MARGINS) == null)) {
+    if (fields.stream().anyMatch(field -> isNamed || !isBesideContent(field))) {
       return isNamed || !changesPassword(first, to, fields);
     }
     if (isLogin && isSeen) {
@@ -131,6 +131,12 @@ public final class LoginPages {
       return false;
     }
     return true;
+  }
+
+  private static boolean isBesideContent(Element field) {
+    Element margin = field.closest(MARGINS);
+    return margin != null
+        && field.parents().getLast().select("body").text().length() > 2 * margin.text().length();
   }
 
   private static boolean hasContent(Reply page) {
@@ -157,9 +163,9 @@ public final class LoginPages {
   }
 
   /**
-   * Tells whether a login has led to a page for changing the password, or a write has returned to
-   * one. Each of its forms asks for the password twice or, after a login that its path shows, goes
-   * elsewhere. Any other call that ends there has missed its own page.
+   * Tells whether a login has led to a page for changing the password, or a call has ended at one
+   * in its own part of the site. Each of its forms asks for the password twice or, after a login
+   * that its path shows, goes elsewhere.
    */
   private boolean changesPassword(Request first, RequestAddress page, List<Element> fields) {
     String asked = first.hop().address().plainPath();
@@ -171,7 +177,10 @@ public final class LoginPages {
                 || (isAfterLogin
                     && !form.attr("action").isBlank()
                     && !LoginWords.logsIn(RequestAddress.plainPath(form.absUrl("action"))));
-    return (hasPassword || page.isPageOf(first.hop().address(), true))
+    boolean isOwn =
+        page.isPageOf(first.hop().address(), true)
+            || (!asked.equals("/") && page.isBelow(first.hop().address()));
+    return (hasPassword || isOwn)
         && fields.stream()
             .map(field -> field.closest("form"))
             .allMatch(form -> form != null && changes.test(form));

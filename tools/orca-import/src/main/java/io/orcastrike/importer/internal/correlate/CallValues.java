@@ -108,7 +108,7 @@ public final class CallValues {
     guessed.add(id + " in");
   }
 
-  /** Tells whether a request was redirected to a login page. */
+  /** Tells whether a request was redirected to a page at which the visit logs in. */
   public boolean ledToLogin(Exchange request) {
     return passwords.ledToLogin(request);
   }

@@ -2,7 +2,6 @@ package io.orcastrike.importer.internal.correlate;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.orcastrike.api.internal.LoginWords;
 import io.orcastrike.api.internal.SecretNames;
 import io.orcastrike.importer.internal.code.Expression;
 import io.orcastrike.importer.internal.code.Symbol;
@@ -54,13 +53,10 @@ final class Passwords {
     return logins;
   }
 
-  /** Tells whether a request was redirected to what the client may take for a login page. */
+  /** Tells whether a request was redirected to a page at which the visit logs in. */
   boolean ledToLogin(Exchange request) {
     URI end = request.location().orElse(request.finalUri());
-    return !end.equals(request.uri())
-        && (!request.passwordInputs().isEmpty()
-            || loginPaths.contains(end.getPath())
-            || LoginWords.isPage(end.getPath().replaceFirst(";.*", "")));
+    return !end.equals(request.uri()) && loginPaths.contains(end.getPath());
   }
 
   /** Tells whether a field is named like a password, or like a password input of any page. */

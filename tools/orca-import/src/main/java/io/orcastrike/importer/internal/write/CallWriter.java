@@ -157,7 +157,8 @@ final class CallWriter {
   }
 
   private List<Expression> checks() {
-    List<Expression> checks = new ArrayList<>(Checks.of(visit, exchange, form));
+    List<Expression> checks =
+        new ArrayList<>(Checks.of(visit, exchange, form, values.ledToLogin(exchange)));
     boolean isLogin = form.filter(each -> values.hasPassword(each.filled())).isPresent();
     if (isLogin && exchange.isPage() && exchange.passwordInputs().isEmpty()) {
       checks.addFirst(Symbol.LOGGED_IN);

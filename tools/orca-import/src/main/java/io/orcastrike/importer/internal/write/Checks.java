@@ -4,6 +4,7 @@ import static io.orcastrike.importer.internal.code.Expression.number;
 import static io.orcastrike.importer.internal.code.Expression.text;
 import static java.util.stream.Collectors.joining;
 
+import io.orcastrike.api.internal.LoginWords;
 import io.orcastrike.importer.internal.code.Expression;
 import io.orcastrike.importer.internal.code.Symbol;
 import io.orcastrike.importer.internal.correlate.Names;
@@ -41,9 +42,13 @@ final class Checks {
   private Checks() {}
 
   /** Returns the checks: for a read at most its redirect, and none without a response. */
-  static List<Expression> of(Visit visit, Exchange exchange, Optional<RecordedForm> form) {
+  static List<Expression> of(
+      Visit visit, Exchange exchange, Optional<RecordedForm> form, boolean ledToLogin) {
     List<Expression> checks = new ArrayList<>();
-    if (!exchange.hasResponse() || !(exchange.isWrite() || isActionLink(exchange))) {
+    if (!exchange.hasResponse()
+        || !(exchange.isWrite()
+            || isActionLink(exchange)
+            || (!ledToLogin && endedAtLoginPage(exchange)))) {
       return checks;
     }
     Optional<URI> location = exchange.location();
@@ -73,6 +78,14 @@ final class Checks {
       }
     }
     return checks;
+  }
+
+  /** Tells whether a GET was redirected to what the client may take for a login page. */
+  private static boolean endedAtLoginPage(Exchange get) {
+    URI end = get.location().orElse(get.finalUri());
+    return !end.equals(get.uri())
+        && (!get.passwordInputs().isEmpty()
+            || LoginWords.isPage(end.getPath().replaceFirst(";.*", "")));
   }
 
   /** Tells whether a GET redirects as a write does: to the same host, after a verb, id or query. */
