@@ -154,9 +154,7 @@ public final class LedgerCost {
 
   private double microsOnDrone() throws InterruptedException {
     RunPlan plan = Loads.plan(iterations(writes).users(USERS / DRONES), scenario(_ -> {}));
-    Codec codec = new Codec();
     Header header = new Header(Header.VERSION, "run", "leader", "sender", 1, 1);
-    SnapshotSplitter splitter = new SnapshotSplitter(codec);
     WriteRecorder log = new WriteRecorder(WriteIds.of("run", List.of(ORDERS)), 0);
     long begin = Programs.cpuNanos();
     long t0 = System.nanoTime();
@@ -166,11 +164,10 @@ public final class LedgerCost {
         10_000_000L,
         new MetricsRecorder(t0, Set.of(), new ErrorReader("", text -> text), log),
         snapshot ->
-            splitter
-                .of(snapshot)
+            SnapshotSplitter.of(snapshot)
                 .forEach(
                     part ->
-                        codec.encode(
+                        Codec.encode(
                             new Envelope(header, new Message.Batch(1, 1, part, true, null)))));
     return (Programs.cpuNanos() - begin) / 1e3 / writes;
   }

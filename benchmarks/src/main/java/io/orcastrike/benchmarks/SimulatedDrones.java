@@ -38,7 +38,6 @@ final class SimulatedDrones {
 
   private final Transport transport;
   private final Channels channels;
-  private final Codec codec = new Codec();
   private final Clock clock = Clock.system();
   private final List<PlanLine> canonical;
   private final int seconds;
@@ -66,7 +65,7 @@ final class SimulatedDrones {
       this.number = number;
       machine =
           new DroneStateMachine(
-              process, "drone-" + number, "", ProtocolTiming.SWARM, channels, codec, now());
+              process, "drone-" + number, "", ProtocolTiming.SWARM, channels, now());
       own = transport.subscribe(channels.drone(process));
     }
 
@@ -91,7 +90,7 @@ final class SimulatedDrones {
 
     private void send(Effect.Send send) {
       try {
-        transport.publish(send.channel(), codec.encode(send.envelope().from(identity)));
+        transport.publish(send.channel(), Codec.encode(send.envelope().from(identity)));
       } catch (IOException _) {
         // it will be resent
       }
@@ -111,7 +110,7 @@ final class SimulatedDrones {
     void step() throws InterruptedException, CodecException {
       Optional<byte[]> bytes = own.next(Duration.ZERO);
       while (bytes.isPresent()) {
-        perform(machine.receive(codec.decode(bytes.get()), now()));
+        perform(machine.receive(Codec.decode(bytes.get()), now()));
         bytes = own.next(Duration.ZERO);
       }
       int second = (int) Math.floorDiv(clock.nanos() - t0, SECOND);
@@ -182,7 +181,7 @@ final class SimulatedDrones {
       for (Optional<byte[]> bytes = broadcast.next(TICK);
           bytes.isPresent();
           bytes = broadcast.next(Duration.ZERO)) {
-        Envelope envelope = codec.decode(bytes.get());
+        Envelope envelope = Codec.decode(bytes.get());
         for (Drone drone : drones) {
           drone.perform(drone.machine.receive(envelope, now()));
         }

@@ -190,13 +190,12 @@ class KilledRunTest {
 
   /** Puts the run's journal into a folder, under another id. */
   private void leave(Path folder, String runId, boolean withPlan) throws Exception {
-    Codec codec = new Codec();
     PrivateFolder.makeIn(folder);
     try (JournalFile from = JournalFile.open(scratch.resolve("copy"));
         JournalFile to = JournalFile.create(journal(folder))) {
-      var first = (JournalEntry.RunStarted) codec.decodeEntry(from.next());
+      var first = (JournalEntry.RunStarted) Codec.decodeEntry(from.next());
       to.append(
-          codec.encode(
+          Codec.encode(
               new JournalEntry.RunStarted(
                   runId, first.settings(), first.rowCounts(), withPlan ? first.plan() : null)));
       for (byte[] entry = from.next(); entry != null; entry = from.next()) {

@@ -378,15 +378,14 @@ class SharedSwarmTest {
   @Tag("machine") // a list waits for answers on the real clock
   void listsDroneOfAnotherProtocolAsIncompatible() throws Exception {
     Channels channels = new Channels(swarm.namespace());
-    Codec codec = new Codec();
     try (Transport.Subscription old = transport.subscribe(channels.announce())) {
       FutureTask<SwarmInfo> listed = new FutureTask<>(() -> Orca.drones(swarm));
       Thread.ofVirtual().start(listed);
-      Header call = codec.decode(old.next(Duration.ofMinutes(1)).orElseThrow()).header();
+      Header call = Codec.decode(old.next(Duration.ofMinutes(1)).orElseThrow()).header();
       Header header = new Header(call.version(), call.run(), call.leader(), "old", 1, 0);
       Message refusal =
           new Message.Refuse("old\u001b", "another version", RefusalKind.OTHER, "0.0.1");
-      transport.publish(channels.leader(call.run()), codec.encode(new Envelope(header, refusal)));
+      transport.publish(channels.leader(call.run()), Codec.encode(new Envelope(header, refusal)));
 
       assertThat(listed.get().drones())
           .extracting(DroneInfo::name, DroneInfo::state, DroneInfo::version, DroneInfo::refusal)

@@ -56,7 +56,6 @@ public final class Drone implements Runnable, AutoCloseable {
   private final Transport.Subscription rollCalls;
   private final WakeableSubscription inbox;
   private final Channels channels;
-  private final Codec codec = new Codec();
   private final DroneStateMachine machine;
   private final DropLog dropped =
       new DropLog(reason -> LOG.warn("drone {} dropped a message: {}", name(), reason));
@@ -101,7 +100,7 @@ public final class Drone implements Runnable, AutoCloseable {
     String version = OrcaVersion.ofHost().orElse("");
     this.machine =
         new DroneStateMachine(
-            process, settings.name(), version, settings.timing(), channels, codec, now());
+            process, settings.name(), version, settings.timing(), channels, now());
     this.inbox = new WakeableSubscription(settings.transport().subscribe(channels.drone(process)));
     this.rollCalls = settings.transport().subscribe(channels.announce());
   }
@@ -266,7 +265,7 @@ public final class Drone implements Runnable, AutoCloseable {
   /** Handles a message. On the channel that reaches all drones, all but roll calls are ignored. */
   private void receive(byte[] bytes, boolean isToAll) {
     try {
-      Envelope envelope = codec.decode(bytes);
+      Envelope envelope = Codec.decode(bytes);
       if (envelope.message() instanceof Message.RollCall call) {
         if (isToAll && !refuseVersion(envelope.header(), call.version())) {
           handle(envelope);
@@ -276,7 +275,7 @@ public final class Drone implements Runnable, AutoCloseable {
       }
     } catch (CodecException e) {
       if (isToAll && e instanceof VersionException) {
-        e.from().ifPresent(leader -> refuseVersion(leader, codec.peekOrcaVersion(bytes)));
+        e.from().ifPresent(leader -> refuseVersion(leader, Codec.peekOrcaVersion(bytes)));
       } else {
         dropped.add(String.valueOf(e.getMessage()));
       }
@@ -393,7 +392,7 @@ public final class Drone implements Runnable, AutoCloseable {
 
   private void send(String channel, Envelope envelope) {
     try {
-      settings.transport().publish(channel, codec.encode(envelope.from(identity)));
+      settings.transport().publish(channel, Codec.encode(envelope.from(identity)));
     } catch (IOException e) {
       LOG.debug("drone {} failed to send a message; will retry", settings.name(), e);
     }

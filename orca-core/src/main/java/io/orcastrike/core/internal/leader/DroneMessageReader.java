@@ -19,12 +19,10 @@ public final class DroneMessageReader {
   private static final int MAX_NAME_LENGTH = 200;
   private static final int MAX_REASON_LENGTH = 4_000;
 
-  private final Codec codec;
   private final PlanNames names;
 
   /** Creates a reader for a run of the plan. */
-  public DroneMessageReader(Codec codec, Plan plan) {
-    this.codec = codec;
+  public DroneMessageReader(Plan plan) {
     this.names = new PlanNames(plan);
   }
 
@@ -37,7 +35,7 @@ public final class DroneMessageReader {
   public Envelope read(byte[] bytes, long elapsedNanos) throws CodecException {
     Envelope received;
     try {
-      received = codec.decode(bytes).identified();
+      received = Codec.decode(bytes).identified();
     } catch (CodecException e) {
       throw new CodecException(
           String.valueOf(e.getMessage()), e.from().map(Header::identified).orElse(null), e);

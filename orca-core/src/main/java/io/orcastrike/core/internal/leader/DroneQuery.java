@@ -41,7 +41,6 @@ public final class DroneQuery {
 
   private final Swarm swarm;
   private final Clock clock;
-  private final Codec codec = new Codec();
   private final String id = UUID.randomUUID().toString();
   private final Map<String, DroneInfo> drones = new TreeMap<>();
   private final Map<String, SwarmRun> runs = new TreeMap<>();
@@ -58,7 +57,7 @@ public final class DroneQuery {
     try (Transport.Subscription answers = swarm.transport().subscribe(channels.leader(id))) {
       for (int number = 1; number <= ROLL_CALLS; number++) {
         Header header = new Header(Header.VERSION, id, id, id, number, clock.wallNanos());
-        byte[] rollCall = codec.encode(new Envelope(header, new Message.RollCall(version, null)));
+        byte[] rollCall = Codec.encode(new Envelope(header, new Message.RollCall(version, null)));
         swarm.transport().publish(channels.announce(), rollCall);
         long end = clock.nanos() + ProtocolTiming.SWARM.heartbeat().toNanos();
         for (long now = clock.nanos(); now < end; now = clock.nanos()) {
@@ -73,7 +72,7 @@ public final class DroneQuery {
 
   private void read(byte[] bytes) {
     try {
-      Envelope answer = codec.decode(bytes);
+      Envelope answer = Codec.decode(bytes);
       String sender = answer.header().sender();
       if (drones.size() < MAX_DRONES || drones.containsKey(sender)) {
         switch (answer.message()) {

@@ -4,7 +4,6 @@ import io.orcastrike.core.internal.metrics.DroneIntervalMerger;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.Parallel;
 import io.orcastrike.core.internal.metrics.SwarmIntervalBuilder;
-import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.JournalEntry;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.core.internal.protocol.SnapshotSplitter;
@@ -21,7 +20,6 @@ final class IntervalWriter {
   private final JournalWriter log;
   private final List<TeamMember> team;
   private final DroneIntervalMerger drones;
-  private final SnapshotSplitter parts = new SnapshotSplitter(new Codec());
   private final SwarmIntervalBuilder swarm = new SwarmIntervalBuilder(this::record);
   private int lost;
 
@@ -66,7 +64,7 @@ final class IntervalWriter {
     TeamMember member = team.get(drone);
     // Encode in parallel now; the calls below reuse the cached bytes.
     Parallel.forEach(interval.series(), interval.memoryBytes(), each -> each.times().encoded());
-    List<MetricsSnapshot> divided = parts.of(interval);
+    List<MetricsSnapshot> divided = SnapshotSplitter.of(interval);
     for (int i = 0; i < divided.size(); i++) {
       boolean closes = i == divided.size() - 1;
       log.record(new JournalEntry.DroneMetrics(member, drone, number, divided.get(i), closes));

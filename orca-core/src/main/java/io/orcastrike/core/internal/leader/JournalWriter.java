@@ -41,7 +41,6 @@ public class JournalWriter implements AutoCloseable {
   /** Makes the intervals, which sinks need, give way last. */
   private static final long INTERVALS_RESERVE = Disk.RESERVE / 5;
 
-  private final Codec codec = new Codec();
   private final @Nullable JournalFile journal;
   private final @Nullable JournalFile intervals;
   private final Disk disk;
@@ -184,7 +183,7 @@ public class JournalWriter implements AutoCloseable {
     unwritten.clear();
     long bytes = entries.stream().mapToLong(JournalWriter::memoryBytes).sum();
     try {
-      for (byte[] entry : Parallel.map(entries, bytes, codec::encode)) {
+      for (byte[] entry : Parallel.map(entries, bytes, Codec::encode)) {
         journal.append(entry);
       }
       journal.sync();
@@ -231,7 +230,7 @@ public class JournalWriter implements AutoCloseable {
       if (disk.isCrowdedBy(Math.min(INTERVALS_RESERVE, intervals.size()))) {
         throw nearlyFull(intervals);
       }
-      intervals.append(codec.encode(interval));
+      intervals.append(Codec.encode(interval));
     } catch (IOException e) {
       if (dropJournal(e)) {
         record(interval);

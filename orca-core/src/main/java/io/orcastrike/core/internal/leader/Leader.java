@@ -8,7 +8,6 @@ import io.orcastrike.core.internal.probe.ProbeBatch;
 import io.orcastrike.core.internal.probe.RunProbes;
 import io.orcastrike.core.internal.protocol.Channels;
 import io.orcastrike.core.internal.protocol.ClockReading;
-import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.Demand;
 import io.orcastrike.core.internal.protocol.Effect;
 import io.orcastrike.core.internal.protocol.Envelope;
@@ -70,7 +69,6 @@ public final class Leader {
   private final LeaderOutbox outbox;
   private final long clockGap;
   private final String process = UUID.randomUUID().toString();
-  private final Codec codec = new Codec();
   private final LatestProgress latest = new LatestProgress();
 
   /** The state machine's effects that have not been performed yet, in order. */
@@ -119,7 +117,7 @@ public final class Leader {
     this.termination = new Termination(clock);
     this.control = new RunControl(reports, termination);
     this.channels = new Channels(drones.swarm().namespace());
-    this.outbox = new LeaderOutbox(drones.swarm().transport(), codec);
+    this.outbox = new LeaderOutbox(drones.swarm().transport());
     this.clockGap = clock.wallNanos() - clock.nanos();
   }
 
@@ -206,7 +204,6 @@ public final class Leader {
             channels,
             runId,
             test.plan().plan(),
-            codec,
             this::now,
             this::maxElapsed)) {
       waker = inbox::wake;

@@ -47,7 +47,6 @@ public final class LeaderInbox implements AutoCloseable {
   private static final int MAX_DECODED =
       Math.clamp(Runtime.getRuntime().maxMemory() / 4 / Codec.MAX_UNPACKED, 1, 64);
 
-  private final Codec codec;
   private final DroneMessageReader intake;
   private final Supplier<ClockReading> now;
   private final LongSupplier elapsedNanos;
@@ -75,12 +74,10 @@ public final class LeaderInbox implements AutoCloseable {
       Channels channels,
       String run,
       Plan plan,
-      Codec codec,
       Supplier<ClockReading> now,
       LongSupplier elapsedNanos)
       throws IOException {
-    this.codec = codec;
-    this.intake = new DroneMessageReader(codec, plan);
+    this.intake = new DroneMessageReader(plan);
     this.now = now;
     this.elapsedNanos = elapsedNanos;
     this.drones = new WakeableSubscription(transport.subscribe(channels.leader(run)));
@@ -177,7 +174,7 @@ public final class LeaderInbox implements AutoCloseable {
 
   private List<Effect> handleHeartbeat(LeaderStateMachine leader, byte[] bytes) {
     try {
-      Envelope received = codec.decode(bytes);
+      Envelope received = Codec.decode(bytes);
       if (received.message() instanceof Message.LeaderHeartbeat) {
         return leader.receive(received, now.get());
       }

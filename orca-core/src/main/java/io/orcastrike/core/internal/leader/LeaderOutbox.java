@@ -24,12 +24,10 @@ final class LeaderOutbox {
   private static final int MAX_INVITATION_BYTES = Codec.MAX_BYTES - 1_024;
 
   private final Transport transport;
-  private final Codec codec;
   private @Nullable IOException failure;
 
-  LeaderOutbox(Transport transport, Codec codec) {
+  LeaderOutbox(Transport transport) {
     this.transport = transport;
-    this.codec = codec;
   }
 
   /** Returns why the latest message was not sent, if it was not. */
@@ -39,7 +37,7 @@ final class LeaderOutbox {
 
   /** Says why an invitation is too large, if it is. It would otherwise be lost silently. */
   Optional<String> refusal(Envelope invitation) {
-    int size = codec.encode(invitation).length;
+    int size = Codec.encode(invitation).length;
     if (size <= MAX_INVITATION_BYTES) {
       return Optional.empty();
     }
@@ -55,7 +53,7 @@ final class LeaderOutbox {
   /** Sends the effect's message, if it has one. */
   void send(Effect effect) {
     if (effect instanceof Effect.Send send) {
-      publish(send.channel(), codec.encode(send.envelope()));
+      publish(send.channel(), Codec.encode(send.envelope()));
     }
   }
 

@@ -52,7 +52,6 @@ public final class RunRecovery implements AutoCloseable {
 
   private final Path folder;
   private final JournalFile journal;
-  private final Codec codec = new Codec();
   private final JournalEntry.RunStarted started;
   private Optional<RunningLoad> load = Optional.empty();
 
@@ -233,7 +232,7 @@ public final class RunRecovery implements AutoCloseable {
       return null;
     }
     try {
-      return codec.decodeEntry(entry);
+      return Codec.decodeEntry(entry);
     } catch (CodecException e) {
       throw e.inFile("journal", PrivateFolder.in(folder));
     }

@@ -101,6 +101,8 @@ public final class Codec {
 
   private record VersionedEntry(int version, JournalEntry entry) {}
 
+  private Codec() {}
+
   private static ObjectMapper json() {
     SimpleModule values = new SimpleModule();
     values.addSerializer(new DistributionSerializer());
@@ -168,12 +170,12 @@ public final class Codec {
   }
 
   /** Returns a message's bytes. */
-  public byte[] encode(Envelope envelope) {
+  public static byte[] encode(Envelope envelope) {
     return bytes(envelope);
   }
 
   /** Returns the bytes of an entry of a journal. */
-  public byte[] encode(JournalEntry entry) {
+  public static byte[] encode(JournalEntry entry) {
     return bytes(new VersionedEntry(JournalEntry.FORMAT, entry));
   }
 
@@ -193,7 +195,7 @@ public final class Codec {
    * @throws VersionException if its header states another version, whatever its body is
    * @throws CodecException if the bytes are not a message of a known type
    */
-  public Envelope decode(byte[] bytes) throws CodecException {
+  public static Envelope decode(byte[] bytes) throws CodecException {
     if (bytes.length > MAX_BYTES) {
       throw new CodecException(
           String.format(
@@ -221,7 +223,7 @@ public final class Codec {
   }
 
   /** Reads the version of Orca from a roll call in any protocol; empty if it states none. */
-  public String peekOrcaVersion(byte[] rollCall) {
+  public static String peekOrcaVersion(byte[] rollCall) {
     String version = part(rollCall, "/message/version", String.class);
     return version == null ? "" : Message.Status.printable(version);
   }
@@ -243,7 +245,7 @@ public final class Codec {
    * @throws VersionException if its format is too old or too new
    * @throws CodecException if the bytes are not an entry of a known type
    */
-  public JournalEntry decodeEntry(byte[] bytes) throws CodecException {
+  public static JournalEntry decodeEntry(byte[] bytes) throws CodecException {
     try {
       JsonNode stored = JSON.readTree(bytes);
       int format = stored.path("version").asInt(JournalEntry.FORMAT);

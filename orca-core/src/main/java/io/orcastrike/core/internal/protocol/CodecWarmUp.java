@@ -19,9 +19,8 @@ public final class CodecWarmUp {
   /** Writes and reads a message. */
   public static void roundTrip(Message message) {
     Header header = new Header(Header.VERSION, "", "", "", 0, 0);
-    Codec codec = new Codec();
     try {
-      codec.decode(codec.encode(new Envelope(header, message)));
+      Codec.decode(Codec.encode(new Envelope(header, message)));
     } catch (CodecException e) {
       throw new IllegalStateException("cannot decode the warm-up message", e);
     }

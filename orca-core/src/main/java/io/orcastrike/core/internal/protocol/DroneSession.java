@@ -129,16 +129,11 @@ final class DroneSession {
   /** The workloads that have finished on this drone, which every heartbeat names. */
   private List<String> finished = List.of();
 
-  DroneSession(
-      LeaderLink leader,
-      ProtocolTiming timing,
-      Codec codec,
-      List<Effect> effects,
-      ClockReading now) {
+  DroneSession(LeaderLink leader, ProtocolTiming timing, List<Effect> effects, ClockReading now) {
     this.leader = leader;
     this.timing = timing;
     this.effects = effects;
-    this.outbox = new RetransmissionQueue(codec, timing.heartbeat());
+    this.outbox = new RetransmissionQueue(timing.heartbeat());
     this.sendAt = now.nanos();
     this.deadline = now.nanos() + timing.maxHold().toNanos();
     this.maxSilence = timing.joinValidity();

@@ -40,7 +40,6 @@ public final class DroneStateMachine {
   private final EnvelopeFactory envelopes;
   private final ProtocolTiming timing;
   private final Channels channels;
-  private final Codec codec;
   private final AnnouncedRuns announced;
   private final List<Effect> effects = new ArrayList<>();
 
@@ -87,7 +86,6 @@ public final class DroneStateMachine {
       String version,
       ProtocolTiming timing,
       Channels channels,
-      Codec codec,
       ClockReading now) {
     this.name = name;
     this.version = version;
@@ -96,7 +94,6 @@ public final class DroneStateMachine {
     this.envelopes = new EnvelopeFactory(process);
     this.timing = timing;
     this.channels = channels;
-    this.codec = codec;
     this.announced = new AnnouncedRuns(timing);
   }
 
@@ -425,7 +422,7 @@ public final class DroneStateMachine {
     if (current == null) {
       Invited oldest = invitations.pollFirstEntry().getValue();
       LeaderLink leader = new LeaderLink(oldest.from(), envelopes, channels, effects, now);
-      DroneSession session = new DroneSession(leader, timing, codec, effects, now);
+      DroneSession session = new DroneSession(leader, timing, effects, now);
       oldest.invitation().ifPresent(invitation -> session.onInvitation(invitation, now));
       current = session;
     } else if (run.compareTo(current.run()) < 0) {

@@ -27,7 +27,6 @@ public final class IntervalReader implements AutoCloseable {
 
   private final Path file;
   private final FileChannel channel;
-  private final Codec codec = new Codec();
   private int nextPart;
 
   private IntervalReader(Path file, FileChannel channel) {
@@ -67,7 +66,7 @@ public final class IntervalReader implements AutoCloseable {
       return null;
     }
     try {
-      return interval(codec.decodeEntry(entry));
+      return interval(Codec.decodeEntry(entry));
     } catch (CodecException e) {
       throw e.inFile("interval file", file);
     }

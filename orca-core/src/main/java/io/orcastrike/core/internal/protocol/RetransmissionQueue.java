@@ -28,7 +28,6 @@ final class RetransmissionQueue {
   /** For a silent leader, batches are repeated once in so many heartbeats. */
   private static final int HEARTBEATS_WHEN_SILENT = 30;
 
-  private final SnapshotSplitter parts;
   private final long repeatNanos;
   private final Deque<PendingBatch> held = new ArrayDeque<>();
   private long nextNumber = 1;
@@ -47,8 +46,7 @@ final class RetransmissionQueue {
     }
   }
 
-  RetransmissionQueue(Codec codec, Duration repeat) {
-    this.parts = new SnapshotSplitter(codec);
+  RetransmissionQueue(Duration repeat) {
     this.repeatNanos = repeat.toNanos();
   }
 
@@ -71,7 +69,7 @@ final class RetransmissionQueue {
 
   /** Adds a snapshot, as several batches where it is large. */
   void add(MetricsSnapshot snapshot, Message.@Nullable FinalReport last) {
-    List<MetricsSnapshot> divided = parts.of(snapshot);
+    List<MetricsSnapshot> divided = SnapshotSplitter.of(snapshot);
     for (int i = 0; i < divided.size(); i++) {
       add(divided.get(i), i == divided.size() - 1, null);
     }

@@ -14,23 +14,18 @@ public final class SnapshotSplitter {
   /** Distributions are short in a message and long in memory; see {@link Codec}. */
   private static final long MAX_UNPACKED = Codec.MAX_UNPACKED / 2;
 
-  private final Codec codec;
-
-  /** Creates a splitter that measures sizes with the given codec. */
-  public SnapshotSplitter(Codec codec) {
-    this.codec = codec;
-  }
+  private SnapshotSplitter() {}
 
   /** Splits a snapshot into parts that cover the same seconds and each fit in a message. */
-  public List<MetricsSnapshot> of(MetricsSnapshot snapshot) {
+  public static List<MetricsSnapshot> of(MetricsSnapshot snapshot) {
     boolean fits = snapshot.unpackedBytes() <= MAX_UNPACKED && size(snapshot) <= MAX_BYTES;
     return fits || !snapshot.isDivisible()
         ? List.of(snapshot)
         : snapshot.halves().stream().flatMap(half -> of(half).stream()).toList();
   }
 
-  private int size(MetricsSnapshot snapshot) {
+  private static int size(MetricsSnapshot snapshot) {
     Header header = new Header(Header.VERSION, "", "", "", 0, 0);
-    return codec.encode(new Envelope(header, new Message.Batch(0, 0, snapshot, true, null))).length;
+    return Codec.encode(new Envelope(header, new Message.Batch(0, 0, snapshot, true, null))).length;
   }
 }

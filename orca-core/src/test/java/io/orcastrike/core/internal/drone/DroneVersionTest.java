@@ -54,7 +54,7 @@ class DroneVersionTest {
       try (drone) {
         transport.publish(
             channels.announce(), ROLL_CALL.formatted(Header.VERSION, version).getBytes(UTF_8));
-        return new Codec().decode(leader.next(Duration.ofSeconds(30)).orElseThrow()).message();
+        return Codec.decode(leader.next(Duration.ofSeconds(30)).orElseThrow()).message();
       } finally {
         thread.join(Duration.ofSeconds(30));
       }

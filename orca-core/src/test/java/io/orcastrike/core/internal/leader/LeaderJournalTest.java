@@ -69,7 +69,6 @@ class LeaderJournalTest {
   private static final int DRONES = 2;
 
   private final Clock clock = new FreezeProofClock();
-  private final Codec codec = new Codec();
   private final InProcessTransport transport = new InProcessTransport();
   private final List<Event> events = new ArrayList<>();
   private final AtomicLong iterations = new AtomicLong();
@@ -169,7 +168,7 @@ class LeaderJournalTest {
 
   private Message decode(byte[] bytes) {
     try {
-      return codec.decode(bytes).message();
+      return Codec.decode(bytes).message();
     } catch (CodecException e) {
       throw new AssertionError(e);
     }

@@ -46,7 +46,6 @@ class RunSinksTest {
   private static final Duration PATIENT = Duration.ofSeconds(50);
   private static final Duration HASTY = Duration.ofMillis(10);
 
-  private final Codec codec = new Codec();
   private final List<NotedRecordSink> sinks = new ArrayList<>();
   private JournalFile journal;
   @TempDir Path folder;
@@ -77,7 +76,7 @@ class RunSinksTest {
   }
 
   private void record(int number) throws IOException {
-    journal.append(codec.encode(new JournalEntry.SwarmMetrics(interval(number).interval(), 3, 1)));
+    journal.append(Codec.encode(new JournalEntry.SwarmMetrics(interval(number).interval(), 3, 1)));
   }
 
   private static SwarmInterval interval(int number) {

@@ -225,13 +225,12 @@ class WriteHistoryTest {
             .scenario("buy", _ -> {})
             .verify(Ledger.named(ORDERS), Duration.ZERO, (_, _) -> {})
             .build();
-    Codec codec = new Codec();
-    DroneMessageReader leader = new DroneMessageReader(codec, plan);
+    DroneMessageReader leader = new DroneMessageReader(plan);
     Header header = new Header(Header.VERSION, "run", "leader", "drone", 1, 1);
 
-    List<MetricsSnapshot> parts = new SnapshotSplitter(codec).of(snapshot);
+    List<MetricsSnapshot> parts = SnapshotSplitter.of(snapshot);
     for (MetricsSnapshot part : parts) {
-      byte[] bytes = codec.encode(new Envelope(header, new Message.Batch(1, 1, part, true, null)));
+      byte[] bytes = Codec.encode(new Envelope(header, new Message.Batch(1, 1, part, true, null)));
       history.add(1, ((Message.Batch) leader.read(bytes, 0).message()).snapshot().writes());
     }
 

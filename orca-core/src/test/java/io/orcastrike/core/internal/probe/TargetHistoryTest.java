@@ -249,9 +249,8 @@ class TargetHistoryTest {
   }
 
   private void take() throws Exception {
-    Codec codec = new Codec();
-    byte[] entry = codec.encode(new JournalEntry.Probed(buffer.take().orElseThrow()));
-    history.add(((JournalEntry.Probed) codec.decodeEntry(entry)).batch());
+    byte[] entry = Codec.encode(new JournalEntry.Probed(buffer.take().orElseThrow()));
+    history.add(((JournalEntry.Probed) Codec.decodeEntry(entry)).batch());
   }
 
   private static Interval interval(int second) {

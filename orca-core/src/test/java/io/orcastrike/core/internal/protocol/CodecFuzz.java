@@ -33,10 +33,9 @@ final class CodecFuzz {
       new String(HostileDistributions.PREFIX, StandardCharsets.US_ASCII);
 
   private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-  private final Codec codec = new Codec();
   private final List<byte[]> valid =
       Messages.all().stream()
-          .map(message -> codec.encode(new Envelope(Messages.HEADER, message)))
+          .map(message -> Codec.encode(new Envelope(Messages.HEADER, message)))
           .toList();
   private long inputs;
   private long read;
@@ -82,7 +81,7 @@ final class CodecFuzz {
 
   private Envelope decoded(byte[] bytes) {
     try {
-      return codec.decode(bytes);
+      return Codec.decode(bytes);
     } catch (CodecException _) {
       return null; // as it should be
     }
@@ -103,13 +102,13 @@ final class CodecFuzz {
   }
 
   private void readAgain(Envelope envelope) {
-    byte[] again = codec.encode(envelope);
+    byte[] again = Codec.encode(envelope);
     if (again.length > Codec.MAX_BYTES) {
       grown++;
       return;
     }
     try {
-      codec.decode(again);
+      Codec.decode(again);
     } catch (CodecException e) {
       throw new AssertionError("cannot be read again: " + envelope, e);
     }

@@ -43,7 +43,6 @@ class CodecTest {
           "/message/overrides/thresholds/0/rate",
           "/message/overrides/thresholds/0/over");
 
-  private final Codec codec = new Codec();
   private final ObjectMapper json = new ObjectMapper();
 
   @Test
@@ -51,7 +50,7 @@ class CodecTest {
     Set<Class<?>> seen = new HashSet<>();
     for (Message message : Messages.all()) {
       Envelope envelope = new Envelope(HEADER, message);
-      assertThat(codec.decode(codec.encode(envelope))).isEqualTo(envelope);
+      assertThat(Codec.decode(Codec.encode(envelope))).isEqualTo(envelope);
       seen.add(message.getClass());
     }
     assertThat(seen).containsExactlyInAnyOrder(Message.class.getPermittedSubclasses());
@@ -61,7 +60,7 @@ class CodecTest {
   void roundTripsEveryJournalEntry() throws CodecException {
     Set<Class<?>> seen = new HashSet<>();
     for (JournalEntry entry : Messages.entries()) {
-      assertThat(codec.decodeEntry(codec.encode(entry))).isEqualTo(entry);
+      assertThat(Codec.decodeEntry(Codec.encode(entry))).isEqualTo(entry);
       seen.add(entry.getClass());
     }
     assertThat(seen).containsExactlyInAnyOrder(JournalEntry.class.getPermittedSubclasses());
@@ -71,7 +70,7 @@ class CodecTest {
   void roundTripsDistributionsExactly() throws CodecException {
     MetricsSnapshot snapshot = Slices.large(1, 5);
     Message.Batch batch = new Message.Batch(1, 1, snapshot, true, null);
-    Envelope back = codec.decode(codec.encode(new Envelope(HEADER, batch)));
+    Envelope back = Codec.decode(Codec.encode(new Envelope(HEADER, batch)));
     MetricsSnapshot read = ((Message.Batch) back.message()).snapshot();
     assertThat(read).isEqualTo(snapshot);
     assertThat(Slices.sums(read)).isEqualTo(Slices.sums(snapshot));
@@ -81,9 +80,9 @@ class CodecTest {
   void ignoresUnknownFields() throws Exception {
     for (Message message : Messages.all()) {
       Envelope envelope = new Envelope(HEADER, message);
-      JsonNode tree = json.readTree(codec.encode(envelope));
+      JsonNode tree = json.readTree(Codec.encode(envelope));
       addFields(tree);
-      assertThat(codec.decode(json.writeValueAsBytes(tree))).isEqualTo(envelope);
+      assertThat(Codec.decode(json.writeValueAsBytes(tree))).isEqualTo(envelope);
     }
   }
 
@@ -108,7 +107,7 @@ class CodecTest {
   @Test
   void rejectsMissingOrNullFields() throws Exception {
     for (Message message : Messages.all()) {
-      byte[] bytes = codec.encode(new Envelope(HEADER, message));
+      byte[] bytes = Codec.encode(new Envelope(HEADER, message));
       List<String> pointers = new ArrayList<>();
       collect("", json.readTree(bytes), pointers);
       for (String pointer : pointers) {
@@ -132,12 +131,12 @@ class CodecTest {
         new JournalEntry.LoggedMessage(
             new Envelope(HEADER.withVersion(999), new Message.Lost(new Loss(0, 1))));
 
-    assertThat(codec.decodeEntry(codec.encode(entry))).isEqualTo(entry);
+    assertThat(Codec.decodeEntry(Codec.encode(entry))).isEqualTo(entry);
   }
 
   private void assertRefused(JsonNode tree, String what) throws IOException {
     byte[] bytes = json.writeValueAsBytes(tree);
-    assertThatExceptionOfType(CodecException.class).as(what).isThrownBy(() -> codec.decode(bytes));
+    assertThatExceptionOfType(CodecException.class).as(what).isThrownBy(() -> Codec.decode(bytes));
   }
 
   private static void collect(String path, JsonNode node, List<String> pointers) {
@@ -181,11 +180,11 @@ class CodecTest {
   void rejectsUnknownTypes() {
     String text =
         new String(
-            codec.encode(new Envelope(HEADER, new Message.Confirm(1))), StandardCharsets.UTF_8);
+            Codec.encode(new Envelope(HEADER, new Message.Confirm(1))), StandardCharsets.UTF_8);
     for (String type : List.of("unheard-of", "", "java.lang.String", "Confirm")) {
       byte[] bytes =
           text.replace("\"confirm\"", "\"" + type + "\"").getBytes(StandardCharsets.UTF_8);
-      assertThatThrownBy(() -> codec.decode(bytes)).isInstanceOf(CodecException.class);
+      assertThatThrownBy(() -> Codec.decode(bytes)).isInstanceOf(CodecException.class);
     }
   }
 
@@ -194,10 +193,10 @@ class CodecTest {
     Header later = HEADER.withVersion(999);
     String text =
         new String(
-            codec.encode(new Envelope(later, new Message.Confirm(1))), StandardCharsets.UTF_8);
+            Codec.encode(new Envelope(later, new Message.Confirm(1))), StandardCharsets.UTF_8);
     for (String message : List.of(text, text.replace("confirm", "new"), text.replace("t0", "t1"))) {
       assertThatExceptionOfType(VersionException.class)
-          .isThrownBy(() -> codec.decode(message.getBytes(StandardCharsets.UTF_8)))
+          .isThrownBy(() -> Codec.decode(message.getBytes(StandardCharsets.UTF_8)))
           .withMessageContaining("version: expected %s, was 999", Header.VERSION)
           .satisfies(e -> assertThat(e.from()).contains(later));
     }
@@ -207,8 +206,8 @@ class CodecTest {
   @Test
   void rejectsIdsWithInvalidCharacters() {
     for (String id : List.of("me\nTEXT", "a:b", "\u0661", "x".repeat(65))) {
-      byte[] bytes = codec.encode(new Envelope(HEADER.withSender(id), new Message.Confirm(1)));
-      assertThatThrownBy(() -> codec.decode(bytes))
+      byte[] bytes = Codec.encode(new Envelope(HEADER.withSender(id), new Message.Confirm(1)));
+      assertThatThrownBy(() -> Codec.decode(bytes))
           .isInstanceOf(CodecException.class)
           .hasMessageContaining("ids must be");
     }
@@ -220,9 +219,9 @@ class CodecTest {
         new Envelope(
             HEADER, new Message.Refuse("a", "x".repeat(Codec.MAX_BYTES), RefusalKind.OTHER));
 
-    assertThat(codec.decodeEntry(codec.encode(new JournalEntry.LoggedMessage(refusal))))
+    assertThat(Codec.decodeEntry(Codec.encode(new JournalEntry.LoggedMessage(refusal))))
         .isEqualTo(new JournalEntry.LoggedMessage(refusal));
-    assertThatThrownBy(() -> codec.decode(codec.encode(refusal)))
+    assertThatThrownBy(() -> Codec.decode(Codec.encode(refusal)))
         .isInstanceOf(CodecException.class);
   }
 
@@ -230,7 +229,7 @@ class CodecTest {
   void rejectsOversizedInputWithoutParsing() {
     byte[] bytes = new byte[Codec.MAX_BYTES + 1];
     Arrays.fill(bytes, (byte) '[');
-    assertThatThrownBy(() -> codec.decode(bytes))
+    assertThatThrownBy(() -> Codec.decode(bytes))
         .isInstanceOf(CodecException.class)
         .hasMessageContaining("262,145");
   }
@@ -238,27 +237,27 @@ class CodecTest {
   @Test
   void rejectsTruncatedMessages() {
     for (Message message : Messages.all()) {
-      byte[] bytes = codec.encode(new Envelope(HEADER, message));
+      byte[] bytes = Codec.encode(new Envelope(HEADER, message));
       for (int length = 0; length < bytes.length; length += 3) {
         byte[] cut = Arrays.copyOf(bytes, length);
-        assertThatThrownBy(() -> codec.decode(cut)).isInstanceOf(CodecException.class);
+        assertThatThrownBy(() -> Codec.decode(cut)).isInstanceOf(CodecException.class);
       }
     }
   }
 
   @Test
   void rejectsTrailingData() {
-    byte[] bytes = codec.encode(new Envelope(HEADER, new Message.Confirm(1)));
+    byte[] bytes = Codec.encode(new Envelope(HEADER, new Message.Confirm(1)));
     byte[] twice = Arrays.copyOf(bytes, 2 * bytes.length);
     System.arraycopy(bytes, 0, twice, bytes.length, bytes.length);
-    assertThatThrownBy(() -> codec.decode(twice)).isInstanceOf(CodecException.class);
+    assertThatThrownBy(() -> Codec.decode(twice)).isInstanceOf(CodecException.class);
   }
 
   @Test
   void rejectsExcessiveNesting() {
     for (String text : List.of("[", "{\"a\":", "{\"message\":{\"x\":[")) {
       byte[] bytes = text.repeat(20_000).getBytes(StandardCharsets.UTF_8);
-      assertThatThrownBy(() -> codec.decode(bytes)).isInstanceOf(CodecException.class);
+      assertThatThrownBy(() -> Codec.decode(bytes)).isInstanceOf(CodecException.class);
     }
   }
 
@@ -267,7 +266,7 @@ class CodecTest {
     SplittableRandom random = new SplittableRandom(1);
     List<byte[]> originals =
         Messages.all().stream()
-            .map(message -> codec.encode(new Envelope(HEADER, message)))
+            .map(message -> Codec.encode(new Envelope(HEADER, message)))
             .toList();
     int refused = 0;
     for (int round = 0; round < 6_000; round++) {
@@ -295,7 +294,7 @@ class CodecTest {
 
   private boolean refuses(byte[] bytes) {
     try {
-      codec.decode(bytes);
+      Codec.decode(bytes);
       return false;
     } catch (CodecException _) {
       return true;
@@ -322,7 +321,7 @@ class CodecTest {
                 .formatted(one);
     String snapshot =
         new String(
-            codec.encode(
+            Codec.encode(
                 new Envelope(HEADER, new Message.Batch(1, 1, Slices.of(0, 1), true, null))),
             StandardCharsets.UTF_8);
     int from = snapshot.indexOf("\"series\":[") + "\"series\":[".length();

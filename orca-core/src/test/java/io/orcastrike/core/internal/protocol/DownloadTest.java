@@ -52,8 +52,7 @@ class DownloadTest extends LeaderFixture {
             .attachments(attachments)
             .build();
     leader = setUp(settings);
-    drone =
-        new DroneStateMachine("d", "north", "", Times.SWARM, CHANNELS, new Codec(), times.now());
+    drone = new DroneStateMachine("d", "north", "", Times.SWARM, CHANNELS, times.now());
     onTheWay.clear();
     performed.clear();
   }
@@ -79,9 +78,9 @@ class DownloadTest extends LeaderFixture {
     runUntil(this::isDownloaded, 1);
     Message.Piece second = sent(performed, Message.Piece.class).get(1);
 
-    byte[] encoded = new Codec().encode(new Envelope(Messages.HEADER, second));
+    byte[] encoded = Codec.encode(new Envelope(Messages.HEADER, second));
 
-    assertThat(new Codec().decode(encoded).message()).isEqualTo(second);
+    assertThat(Codec.decode(encoded).message()).isEqualTo(second);
   }
 
   @Test

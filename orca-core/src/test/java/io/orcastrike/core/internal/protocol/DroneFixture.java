@@ -18,7 +18,7 @@ public abstract class DroneFixture {
 
   final Times times = new Times();
   DroneStateMachine drone =
-      new DroneStateMachine(DRONE, "north", "1.2", Times.SWARM, CHANNELS, new Codec(), times.now());
+      new DroneStateMachine(DRONE, "north", "1.2", Times.SWARM, CHANNELS, times.now());
   String run = RUN;
   String leader = LEADER;
   long number;

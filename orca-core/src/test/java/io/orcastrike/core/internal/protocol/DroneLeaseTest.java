@@ -122,13 +122,7 @@ class DroneLeaseTest extends DroneFixture {
   void startsInLeaderProcessAfterInitialFreeze() {
     drone =
         new DroneStateMachine(
-            DRONE,
-            "north",
-            "",
-            ProtocolTiming.IN_PROCESS,
-            Times.CHANNELS,
-            new Codec(),
-            times.now());
+            DRONE, "north", "", ProtocolTiming.IN_PROCESS, Times.CHANNELS, times.now());
     long t0 = armed();
     times.advance(15_000);
     tick();

@@ -87,7 +87,6 @@ class EncodedThresholdTest {
   }
 
   private static Threshold sent(Threshold threshold) throws CodecException {
-    Codec codec = new Codec();
     Message message =
         InvitationBuilder.builder()
             .rowsDigest("")
@@ -98,7 +97,7 @@ class EncodedThresholdTest {
             .min(1)
             .max(1)
             .build();
-    Message read = codec.decode(codec.encode(new Envelope(Messages.HEADER, message))).message();
+    Message read = Codec.decode(Codec.encode(new Envelope(Messages.HEADER, message))).message();
     return ((Message.Invitation) read).overrides().thresholds().getFirst().decode();
   }
 }

@@ -40,7 +40,6 @@ import java.util.stream.Stream;
  * <p>Used by one thread at a time.
  */
 final class HostileDrone {
-  private static final Codec CODEC = new Codec();
 
   private static final List<Message> ALL = Messages.all();
 
@@ -80,7 +79,7 @@ final class HostileDrone {
     String sender = lies() ? others.get(random.nextInt(others.size())) : identity.secret();
     Header header =
         new Header(Header.VERSION, Times.RUN, Times.LEADER, sender, ++number, any(number));
-    byte[] bytes = CODEC.encode(new Envelope(header, message));
+    byte[] bytes = Codec.encode(new Envelope(header, message));
     return lies() ? new HostileBytes(List.of(bytes), random.nextLong()).next() : bytes;
   }
 
@@ -91,7 +90,7 @@ final class HostileDrone {
     Message status =
         new Message.Status(
             "hostile", "", DroneInfo.State.READY, Times.RUN, "", any(0), any(0), false, 0);
-    return CODEC.encode(new Envelope(header, status));
+    return Codec.encode(new Envelope(header, status));
   }
 
   private Message message(long t0, int second) {

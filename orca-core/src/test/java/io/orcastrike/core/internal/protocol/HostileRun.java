@@ -67,8 +67,7 @@ final class HostileRun {
 
   private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
   private final Times times = new Times();
-  private final Codec codec = new Codec();
-  private final DroneMessageReader intake = new DroneMessageReader(codec, TEST);
+  private final DroneMessageReader intake = new DroneMessageReader(TEST);
   private final SplittableRandom random;
   private final boolean asBytes;
   private final HostileDrone hostile;
@@ -99,7 +98,7 @@ final class HostileRun {
       identity = new Identity("honest-" + number);
       machine =
           new DroneStateMachine(
-              identity.process(), "h" + number, "", Times.SWARM, CHANNELS, codec, times.now());
+              identity.process(), "h" + number, "", Times.SWARM, CHANNELS, times.now());
     }
 
     void perform(List<Effect> effects) {
@@ -121,7 +120,7 @@ final class HostileRun {
     /** As bytes in some runs only: that takes most of the time. */
     private void say(Envelope envelope) {
       if (asBytes) {
-        receive(codec.encode(envelope.from(identity)));
+        receive(Codec.encode(envelope.from(identity)));
       } else {
         HostileRun.this.perform(leader.receive(envelope, times.now()));
       }

@@ -30,18 +30,17 @@ import org.junit.jupiter.api.io.TempDir;
 class IntervalReaderTest {
   private static final TeamMember MEMBER = new TeamMember("p-1", "north \u20ac", "1.2");
 
-  private final Codec codec = new Codec();
   private final MetricsSnapshot snapshot = Slices.full();
   private final Interval interval = Slices.interval(snapshot);
   @TempDir Path folder;
 
   private byte[] ofDrone(long number) {
-    return codec.encode(
+    return Codec.encode(
         new JournalEntry.DroneMetrics(MEMBER, 2, number, snapshot, number % 2 == 0));
   }
 
   private byte[] ofSwarm(int lost) {
-    return codec.encode(new JournalEntry.SwarmMetrics(interval, 3, lost));
+    return Codec.encode(new JournalEntry.SwarmMetrics(interval, 3, lost));
   }
 
   private void write(byte[]... entries) throws IOException {
@@ -169,7 +168,7 @@ class IntervalReaderTest {
   @Test
   void rejectsEntryThatIsNotInterval() throws IOException {
     write(
-        codec.encode(
+        Codec.encode(
             new JournalEntry.LoggedMessage(new Envelope(Messages.HEADER, new Message.Confirm(1)))));
     assertThatThrownBy(this::read)
         .isInstanceOf(IOException.class)

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 
 /** What the leader sends to a drone does not grow with the team. */
 class LargeTeamTest extends LeaderFixture {
-  private final Codec codec = new Codec();
 
   @Test
   void sendsADroneOfTheLargestTeamAsLittleAsOneOfFour() {
@@ -60,7 +59,7 @@ class LargeTeamTest extends LeaderFixture {
     Map<String, Long> toOne = new HashMap<>();
     long toAll = 0;
     for (Effect.Send send : only(effects, Effect.Send.class)) {
-      long bytes = codec.encode(send.envelope()).length;
+      long bytes = Codec.encode(send.envelope()).length;
       if (send.channel().startsWith(CHANNELS.drone(""))) {
         toOne.merge(send.channel(), bytes, Long::sum);
       } else {

@@ -30,14 +30,13 @@ class LeaderInboxTest extends LeaderFixture {
           .scenario("pay", _ -> {})
           .build();
 
-  private final Codec codec = new Codec();
   private final InProcessTransport transport = new InProcessTransport();
   private LeaderInbox inbox;
 
   @BeforeEach
   void takeOneBatch() throws Exception {
     running(FIRST.process(), SECOND.process());
-    inbox = new LeaderInbox(transport, CHANNELS, RUN, PLAN, codec, times::now, () -> 0);
+    inbox = new LeaderInbox(transport, CHANNELS, RUN, PLAN, times::now, () -> 0);
     assertThat(only(deliver(json(Header.VERSION, FIRST, 1)), Effect.Merge.class)).hasSize(1);
   }
 
@@ -132,7 +131,7 @@ class LeaderInboxTest extends LeaderFixture {
   private String json(int version, Identity drone, long batch) {
     Header header = new Header(version, RUN, LEADER, drone.secret(), ++number, 0);
     Message message = new Message.Batch(batch, 1, Slices.of(0, 1, 5), true, null);
-    return new String(codec.encode(new Envelope(header, message)), UTF_8) + " ".repeat(100_000);
+    return new String(Codec.encode(new Envelope(header, message)), UTF_8) + " ".repeat(100_000);
   }
 
   private List<Effect> deliver(String... messages) throws Exception {

@@ -50,9 +50,8 @@ class MessageLimitsTest {
   private static final ErrorGroup.Example OLDEST = new ErrorGroup.Example("shoppers", 7, 1, "");
 
   private static Message read(Message.Batch batch) throws CodecException {
-    Codec codec = new Codec();
-    byte[] bytes = codec.encode(new Envelope(Messages.HEADER, batch));
-    return new DroneMessageReader(codec, PLAN).read(bytes, 10_000_000_000L).message();
+    byte[] bytes = Codec.encode(new Envelope(Messages.HEADER, batch));
+    return new DroneMessageReader(PLAN).read(bytes, 10_000_000_000L).message();
   }
 
   private static void assertRejected(Message.Batch batch, String why) {

@@ -20,8 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RetransmissionQueueTest {
   private static final long SECOND = 1_000_000_000L;
 
-  private final Codec codec = new Codec();
-  private final RetransmissionQueue outbox = new RetransmissionQueue(codec, Duration.ofSeconds(1));
+  private final RetransmissionQueue outbox = new RetransmissionQueue(Duration.ofSeconds(1));
 
   private int teamSize = 1;
   private long lastMessage;
@@ -155,11 +154,11 @@ class RetransmissionQueueTest {
     List<MetricsSnapshot> parts = new ArrayList<>();
     for (Message.Batch batch : batches) {
       byte[] bytes =
-          codec.encode(
+          Codec.encode(
               new Envelope(
                   new Header(Header.VERSION, "r".repeat(40), "l".repeat(40), "s", 1, 1), batch));
       assertThat(bytes.length).isLessThanOrEqualTo(Codec.MAX_BYTES);
-      Message.Batch read = (Message.Batch) codec.decode(bytes).message();
+      Message.Batch read = (Message.Batch) Codec.decode(bytes).message();
       if (read.snapshot() != null) {
         parts.add(read.snapshot());
       }
@@ -201,7 +200,7 @@ class RetransmissionQueueTest {
     List<Message.Batch> batches = due(0);
     assertThat(batches).hasSizeGreaterThan(4);
     for (Message.Batch batch : batches) {
-      codec.decode(codec.encode(new Envelope(new Header(Header.VERSION, "", "", "", 1, 1), batch)));
+      Codec.decode(Codec.encode(new Envelope(new Header(Header.VERSION, "", "", "", 1, 1), batch)));
     }
   }
 }

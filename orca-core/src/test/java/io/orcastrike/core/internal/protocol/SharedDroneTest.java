@@ -102,7 +102,7 @@ class SharedDroneTest extends DroneFixture {
     assertThat(runs.waiting()).hasSize(31);
     assertThat(runs.waiting().getFirst().id()).startsWith("100");
     Header header = new Header(Header.VERSION, RUN, leader, DRONE, 1, 0);
-    assertThat(new Codec().encode(new Envelope(header, runs))).hasSizeLessThan(Codec.MAX_BYTES / 4);
+    assertThat(Codec.encode(new Envelope(header, runs))).hasSizeLessThan(Codec.MAX_BYTES / 4);
   }
 
   private Message.Runs query() {
@@ -166,10 +166,9 @@ class SharedDroneTest extends DroneFixture {
   @Test
   void namesBothVersionsOfOrcaToALeaderWithAnotherProtocol() {
     Header later = new Header(99, RUN, leader, leader, 1, 0);
-    Codec codec = new Codec();
-    byte[] rollCall = codec.encode(new Envelope(later, new Message.RollCall("7.1", null)));
+    byte[] rollCall = Codec.encode(new Envelope(later, new Message.RollCall("7.1", null)));
 
-    assertThat(drone.mismatch(later, codec.peekOrcaVersion(rollCall)).orElseThrow())
+    assertThat(drone.mismatch(later, Codec.peekOrcaVersion(rollCall)).orElseThrow())
         .startsWith("the leader uses Orca 7.1 (protocol version 99) and this drone uses Orca 1.2 (")
         .endsWith("upgrade the drone");
     assertThat(drone.mismatch(later.withVersion(2), "").orElseThrow())

@@ -53,7 +53,6 @@ final class WireFormat {
           Message.Lost.class,
           Message.Batch.class);
 
-  private final Codec codec = new Codec();
   private final ObjectMapper json = new ObjectMapper();
   private final Map<Class<?>, String> typeNames = new HashMap<>();
   private final Map<Class<?>, Class<?>> encodedAs = new HashMap<>();
@@ -184,10 +183,10 @@ final class WireFormat {
   }
 
   private JsonNode encoded(Message message) throws IOException {
-    return json.readTree(codec.encode(new Envelope(Messages.HEADER, message))).get("message");
+    return json.readTree(Codec.encode(new Envelope(Messages.HEADER, message))).get("message");
   }
 
   private JsonNode encoded(JournalEntry entry) throws IOException {
-    return json.readTree(codec.encode(entry));
+    return json.readTree(Codec.encode(entry));
   }
 }

@@ -37,7 +37,6 @@ final class SimulatedSwarm implements Transport {
     void simulate(int second, long t0, Thread leader, Runnable drones);
   }
 
-  private final Codec codec = new Codec();
   private final Queue<byte[]> toLeader = new ArrayDeque<>();
   private final Queue<byte[]> echoes = new ArrayDeque<>();
   private final ManualClock clock;
@@ -92,7 +91,7 @@ final class SimulatedSwarm implements Transport {
 
   private Envelope decode(byte[] bytes) throws IOException {
     try {
-      return codec.decode(bytes);
+      return Codec.decode(bytes);
     } catch (CodecException e) {
       throw new IOException(e);
     }
@@ -123,7 +122,7 @@ final class SimulatedSwarm implements Transport {
     Header header =
         new Header(
             Header.VERSION, leader.run(), leader.leader(), "d" + drone, ++sent, clock.wallNanos());
-    toLeader.add(codec.encode(new Envelope(header, message)));
+    toLeader.add(Codec.encode(new Envelope(header, message)));
   }
 
   private void pass(Duration timeout) {

@@ -96,8 +96,7 @@ class EarlierJournalTest {
             .build();
     Path file = PrivateFolder.makeIn(folder.resolve("run")).resolve(JournalFile.NAME);
     try (JournalFile journal = JournalFile.create(file)) {
-      journal.append(
-          new Codec().encode(new JournalEntry.RunStarted("r", settings, Map.of(), null)));
+      journal.append(Codec.encode(new JournalEntry.RunStarted("r", settings, Map.of(), null)));
     }
   }
 }

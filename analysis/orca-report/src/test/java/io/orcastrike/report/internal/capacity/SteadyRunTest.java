@@ -201,9 +201,8 @@ class SteadyRunTest {
               .min(1)
               .max(1)
               .build();
-      Codec codec = new Codec();
       Header header = new Header(Header.VERSION, "run", "leader", "leader", 0, 0);
-      Message read = codec.decode(codec.encode(new Envelope(header, invitation))).message();
+      Message read = Codec.decode(Codec.encode(new Envelope(header, invitation))).message();
       assertThat(((Message.Invitation) read).overrides().decode()).isEqualTo(overrides);
     }
   }

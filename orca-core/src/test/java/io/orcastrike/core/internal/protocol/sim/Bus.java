@@ -14,7 +14,6 @@ final class Bus {
 
   private final World world;
   private final SplittableRandom random;
-  private final Codec codec;
   private final boolean asBytes;
   private final int maxDelayMillis;
   private double tail;
@@ -31,10 +30,9 @@ final class Bus {
     }
   }
 
-  Bus(World world, SplittableRandom random, Codec codec, boolean asBytes, boolean calm) {
+  Bus(World world, SplittableRandom random, boolean asBytes, boolean calm) {
     this.world = world;
     this.random = random;
-    this.codec = codec;
     this.asBytes = asBytes;
     this.loss = random.nextBoolean() ? 0 : random.nextDouble(calm ? 0.15 : 0.35);
     this.doubled = random.nextInt(3) == 0 ? 0 : random.nextDouble(0.3);
@@ -104,7 +102,7 @@ final class Bus {
       return envelope;
     }
     try {
-      return codec.decode(codec.encode(envelope));
+      return Codec.decode(Codec.encode(envelope));
     } catch (CodecException e) {
       throw new IllegalStateException(e);
     }

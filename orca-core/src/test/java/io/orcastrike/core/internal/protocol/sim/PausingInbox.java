@@ -4,6 +4,7 @@ import io.orcastrike.api.Ledger;
 import io.orcastrike.api.LoadProfile;
 import io.orcastrike.api.Plan;
 import io.orcastrike.core.internal.leader.LeaderInbox;
+import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.Effect;
 import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.LeaderStateMachine;
@@ -44,7 +45,6 @@ final class PausingInbox implements Transport {
               world.channels,
               leader.spec.run(),
               PLAN,
-              world.codec,
               () -> leader.pausing(leader.clock::now),
               () ->
                   world.mistake == Mistake.ONE_CLOCK_READING_PER_ROUND
@@ -60,7 +60,7 @@ final class PausingInbox implements Transport {
     if (arrival.channel().equals(world.channels.leader(leader.spec.run()))) {
       sent = sent.from(world.drone(sent.header().sender()).secret());
     }
-    publish(arrival.channel(), world.codec.encode(sent));
+    publish(arrival.channel(), Codec.encode(sent));
   }
 
   /** Reads one round of messages. */

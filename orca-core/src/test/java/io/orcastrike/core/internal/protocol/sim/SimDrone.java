@@ -89,8 +89,7 @@ final class SimDrone extends Participant {
     this.restarts = world.pool != null && world.pool.restarts(name);
     this.tickNanos = (20 + random.nextInt(180)) * 1_000_000L;
     this.machine =
-        new DroneStateMachine(
-            process, name, "", ProtocolTiming.SWARM, world.channels, world.codec, clock.now());
+        new DroneStateMachine(process, name, "", ProtocolTiming.SWARM, world.channels, clock.now());
     if (restarts) {
       machine.awaitInvitations(clock.now());
     }

@@ -5,7 +5,6 @@ import io.orcastrike.core.internal.load.PlanLine;
 import io.orcastrike.core.internal.metrics.MetricsChecksum;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.protocol.Channels;
-import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.Identity;
 import io.orcastrike.core.internal.protocol.Message.Order;
 import java.time.Duration;
@@ -27,13 +26,11 @@ final class World {
           PlanLine.of("due 0 at 0", 0));
 
   private static final long SECOND = 1_000_000_000L;
-  private static final Codec CODEC = new Codec();
 
   /** By then every run has ended and every drone is free, from the last fault on. */
   private static final long MAX_AFTER_FAULTS = 11 * 60 * SECOND;
 
   final Channels channels = new Channels("sim");
-  final Codec codec = CODEC;
   final long seed;
   final Mistake mistake;
   final Tally counts;
@@ -98,7 +95,7 @@ final class World {
     boolean readsForReal =
         !isPool && (mistake == Mistake.NONE || mistake == Mistake.ONE_CLOCK_READING_PER_ROUND);
     this.pauses = readsForReal && Math.floorMod(seed, 16) == 8 ? new Pauses(this, seed) : null;
-    this.bus = new Bus(this, random.split(), codec, Math.floorMod(seed, 64) == 1, calm || isPool);
+    this.bus = new Bus(this, random.split(), Math.floorMod(seed, 64) == 1, calm || isPool);
     this.faults = new Faults(this, random.split());
     this.situations = new Situations(this, isPool ? 0 : seed);
     int team = 1 + random.nextInt(5);
