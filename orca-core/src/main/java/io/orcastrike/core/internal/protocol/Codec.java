@@ -105,7 +105,7 @@ public final class Codec {
 
   private static ObjectMapper json() {
     SimpleModule values = new SimpleModule();
-    values.addSerializer(new DistributionSerializer());
+    writeAs(values, Distribution.class, it -> it.isEmpty() ? new byte[0] : it.encoded());
     values.addDeserializer(Distribution.class, new DistributionDeserializer());
     encodeAs(values, Duration.class, Long.class, Duration::toNanos, Duration::ofNanos);
     // Only a stored result can lack such a count.
@@ -151,20 +151,24 @@ public final class Codec {
       Class<E> encoded,
       Function<T, E> to,
       Function<E, T> from) {
-    module.addSerializer(
-        new StdSerializer<>(type) {
-          @Override
-          public void serialize(T value, JsonGenerator out, SerializerProvider provider)
-              throws IOException {
-            provider.defaultSerializeValue(to.apply(value), out);
-          }
-        });
+    writeAs(module, type, to);
     module.addDeserializer(
         type,
         new StdDeserializer<T>(type) {
           @Override
           public T deserialize(JsonParser in, DeserializationContext context) throws IOException {
             return from.apply(context.readValue(in, encoded));
+          }
+        });
+  }
+
+  private static <T> void writeAs(SimpleModule module, Class<T> type, Function<T, ?> to) {
+    module.addSerializer(
+        new StdSerializer<>(type) {
+          @Override
+          public void serialize(T value, JsonGenerator out, SerializerProvider provider)
+              throws IOException {
+            provider.defaultSerializeValue(to.apply(value), out);
           }
         });
   }
@@ -285,20 +289,6 @@ public final class Codec {
             ? "malformed message: " + json.getOriginalMessage()
             : String.valueOf(cause.getMessage());
     return ControlCharacters.replace(TextClipper.clip(text, MAX_REASON_LENGTH), " ");
-  }
-
-  private static final class DistributionSerializer extends StdSerializer<Distribution> {
-    private static final long serialVersionUID = 1L;
-
-    DistributionSerializer() {
-      super(Distribution.class);
-    }
-
-    @Override
-    public void serialize(Distribution value, JsonGenerator out, SerializerProvider provider)
-        throws IOException {
-      out.writeBinary(value.isEmpty() ? new byte[0] : value.encoded());
-    }
   }
 
   private static final class DistributionDeserializer extends StdDeserializer<Distribution> {
