@@ -20,24 +20,21 @@ import org.slf4j.LoggerFactory;
 final class DroneKeeper implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DroneKeeper.class);
 
-  private final LeaderOutbox outbox;
-  private final Consumer<Effect> others;
+  private final Consumer<List<Effect>> effects;
   private final CompletableFuture<Void> ended;
   private volatile boolean closed;
 
   /**
    * Starts the thread.
    *
-   * @param others receives the effects other than messages, on that thread
+   * @param effects performs the effects, on that thread
    */
   DroneKeeper(
       LeaderStateMachine machine,
       LeaderInbox inbox,
-      LeaderOutbox outbox,
       Supplier<ClockReading> now,
-      Consumer<Effect> others) {
-    this.outbox = outbox;
-    this.others = others;
+      Consumer<List<Effect>> effects) {
+    this.effects = effects;
     this.ended =
         CompletableFuture.runAsync(
             () -> answer(machine, inbox, now),
@@ -47,23 +44,13 @@ final class DroneKeeper implements AutoCloseable {
   private void answer(LeaderStateMachine machine, LeaderInbox inbox, Supplier<ClockReading> now) {
     try {
       while (!closed) {
-        inbox.read(machine, Leader.TICK, this::perform, () -> {});
-        perform(machine.tick(now.get()));
+        inbox.read(machine, Leader.TICK, effects, () -> {});
+        effects.accept(machine.tick(now.get()));
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) { // its message may quote a secret
       LOG.warn("the leader failed to hold its drones: {}", e.getClass().getName());
-    }
-  }
-
-  private void perform(List<Effect> effects) {
-    for (Effect effect : effects) {
-      if (effect instanceof Effect.Send) {
-        outbox.send(effect);
-      } else {
-        others.accept(effect);
-      }
     }
   }
 

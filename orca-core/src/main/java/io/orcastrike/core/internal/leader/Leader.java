@@ -239,14 +239,14 @@ public final class Leader {
   }
 
   private DroneKeeper keep(LeaderStateMachine machine, LeaderInbox inbox) {
-    return new DroneKeeper(machine, inbox, outbox, this::now, this::tellOrDefer);
+    return new DroneKeeper(machine, inbox, this::now, all -> all.forEach(this::performOrDefer));
   }
 
-  private void tellOrDefer(Effect effect) {
-    if (effect instanceof Effect.Waiting waiting) {
-      sinks.waiting(runId, waiting.reason());
-    } else {
-      pending.add(effect);
+  private void performOrDefer(Effect effect) {
+    switch (effect) {
+      case Effect.Send send -> outbox.send(send);
+      case Effect.Waiting waiting -> sinks.waiting(runId, waiting.reason());
+      default -> pending.add(effect);
     }
   }
 
