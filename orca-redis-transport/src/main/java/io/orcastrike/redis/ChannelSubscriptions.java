@@ -16,14 +16,12 @@ import org.jspecify.annotations.Nullable;
  * and unsubscribes when the last reader leaves. Messages are delivered on Lettuce's thread, which
  * never blocks here.
  *
- * <p>Safe for use by many threads.
+ * <p>Safe for use by many threads. Its monitor guards the connection, and keeps the Redis
+ * subscriptions in sync with the map.
  */
 final class ChannelSubscriptions extends RedisPubSubAdapter<String, byte[]> {
   private final Map<String, Set<Mailbox>> mailboxes = new ConcurrentHashMap<>();
   private final Set<Mailbox> all = ConcurrentHashMap.newKeySet();
-
-  /** Guards the connection, and keeps the Redis subscriptions in sync with the map. */
-  private final Object lock = new Object();
 
   private final boolean lazy;
   private @Nullable RedisConnection link;
@@ -51,19 +49,15 @@ final class ChannelSubscriptions extends RedisPubSubAdapter<String, byte[]> {
    *
    * @throws IOException if it does not confirm them
    */
-  void moveTo(RedisConnection next) throws IOException {
-    synchronized (lock) {
-      next.subscribe(mailboxes.keySet());
-      link = next;
-    }
+  synchronized void moveTo(RedisConnection next) throws IOException {
+    next.subscribe(mailboxes.keySet());
+    link = next;
   }
 
   /** Drops the connection and records the reason. */
-  void leave(IOException reason) {
-    synchronized (lock) {
-      link = null;
-      disconnectCause = reason;
-    }
+  synchronized void leave(IOException reason) {
+    link = null;
+    disconnectCause = reason;
   }
 
   Transport.Subscription subscribe(String... channels) throws IOException {
@@ -80,29 +74,25 @@ final class ChannelSubscriptions extends RedisPubSubAdapter<String, byte[]> {
   }
 
   /** Wakes all waiting readers. No reader can be added afterwards. */
-  void close() {
-    synchronized (lock) {
-      closed = true;
-      all.forEach(Mailbox::close);
-      mailboxes.clear();
-    }
+  synchronized void close() {
+    closed = true;
+    all.forEach(Mailbox::close);
+    mailboxes.clear();
   }
 
-  private void add(String channel, Mailbox mailbox) throws IOException {
-    synchronized (lock) {
-      RedisConnection now = link;
-      if (closed || !all.contains(mailbox)) {
-        throw new IOException("the %s is closed".formatted(closed ? "transport" : "subscription"));
-      }
-      if (now == null && !lazy) {
-        String reason = disconnectCause == null ? "not connected" : disconnectCause.getMessage();
-        throw new IOException(
-            "cannot subscribe to %s: %s".formatted(channel, reason), disconnectCause);
-      }
-      Set<Mailbox> readers = mailboxes.computeIfAbsent(channel, _ -> ConcurrentHashMap.newKeySet());
-      if (readers.add(mailbox) && readers.size() == 1 && now != null) {
-        subscribe(now, channel, mailbox);
-      }
+  private synchronized void add(String channel, Mailbox mailbox) throws IOException {
+    RedisConnection now = link;
+    if (closed || !all.contains(mailbox)) {
+      throw new IOException("the %s is closed".formatted(closed ? "transport" : "subscription"));
+    }
+    if (now == null && !lazy) {
+      String reason = disconnectCause == null ? "not connected" : disconnectCause.getMessage();
+      throw new IOException(
+          "cannot subscribe to %s: %s".formatted(channel, reason), disconnectCause);
+    }
+    Set<Mailbox> readers = mailboxes.computeIfAbsent(channel, _ -> ConcurrentHashMap.newKeySet());
+    if (readers.add(mailbox) && readers.size() == 1 && now != null) {
+      subscribe(now, channel, mailbox);
     }
   }
 
@@ -115,14 +105,12 @@ final class ChannelSubscriptions extends RedisPubSubAdapter<String, byte[]> {
     }
   }
 
-  private void remove(String channel, Mailbox mailbox) {
-    synchronized (lock) {
-      Set<Mailbox> readers = mailboxes.get(channel);
-      if (readers != null && readers.remove(mailbox) && readers.isEmpty()) {
-        mailboxes.remove(channel);
-        if (link != null) {
-          link.unsubscribe(channel);
-        }
+  private synchronized void remove(String channel, Mailbox mailbox) {
+    Set<Mailbox> readers = mailboxes.get(channel);
+    if (readers != null && readers.remove(mailbox) && readers.isEmpty()) {
+      mailboxes.remove(channel);
+      if (link != null) {
+        link.unsubscribe(channel);
       }
     }
   }

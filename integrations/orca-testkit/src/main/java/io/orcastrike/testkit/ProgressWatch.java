@@ -5,8 +5,6 @@ import io.orcastrike.result.Progress;
 import io.orcastrike.result.RunReport;
 import io.orcastrike.spi.ResultSink;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 public final class ProgressWatch implements ResultSink {
   private static final long MAX_WAITING_SECONDS = 60;
 
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
   private @Nullable Progress latest;
   private boolean ended;
 
@@ -32,23 +28,22 @@ public final class ProgressWatch implements ResultSink {
    *
    * @throws AssertionError if it does not within 60 s, or the run ends first
    */
-  public Progress await(Predicate<Progress> rule) throws InterruptedException {
-    long nanos = TimeUnit.SECONDS.toNanos(MAX_WAITING_SECONDS);
-    lock.lockInterruptibly();
-    try {
-      while (latest == null || !rule.test(latest)) {
-        if (ended || nanos <= 0) {
-          throw new AssertionError(
-              "condition not met within %s s (%s); last progress: %s"
-                  .formatted(
-                      MAX_WAITING_SECONDS, ended ? "the run ended first" : "timed out", latest));
-        }
-        nanos = changed.awaitNanos(nanos);
-      }
-      return latest;
-    } finally {
-      lock.unlock();
+  public synchronized Progress await(Predicate<Progress> rule) throws InterruptedException {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_WAITING_SECONDS);
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
     }
+    while (latest == null || !rule.test(latest)) {
+      long nanos = deadline - System.nanoTime();
+      if (ended || nanos <= 0) {
+        throw new AssertionError(
+            "condition not met within %s s (%s); last progress: %s"
+                .formatted(
+                    MAX_WAITING_SECONDS, ended ? "the run ended first" : "timed out", latest));
+      }
+      TimeUnit.NANOSECONDS.timedWait(this, nanos);
+    }
+    return latest;
   }
 
   @Override
@@ -57,22 +52,14 @@ public final class ProgressWatch implements ResultSink {
   }
 
   @Override
-  public void progressed(Progress progress) {
-    change(() -> latest = progress);
+  public synchronized void progressed(Progress progress) {
+    latest = progress;
+    notifyAll();
   }
 
   @Override
-  public void ended(RunReport report) {
-    change(() -> ended = true);
-  }
-
-  private void change(Runnable change) {
-    lock.lock();
-    try {
-      change.run();
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
+  public synchronized void ended(RunReport report) {
+    ended = true;
+    notifyAll();
   }
 }

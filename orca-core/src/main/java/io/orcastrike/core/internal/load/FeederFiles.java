@@ -74,34 +74,32 @@ public final class FeederFiles {
   }
 
   /** Reads one file at a time. Callers that read the same content share the rows. */
-  private static List<Row> read(
+  private static synchronized List<Row> read(
       Inspection.Source<Row> source,
       String resource,
       ClassLoader tests,
       Function<FileText, FileRows> reader) {
-    synchronized (READ) {
-      try {
-        Content content = measure(source, resource, tests);
-        WeakReference<FileRows> earlier = READ.get(content);
-        FileRows rows = earlier == null ? null : earlier.get();
-        if (rows == null) {
-          try (BufferedInputStream in = open(resource, tests)) {
-            rows = reader.apply(FileText.read(in, resource, (int) content.size()));
-          }
-          READ.values().removeIf(old -> old.refersTo(null));
-          READ.put(content, new WeakReference<>(rows));
+    try {
+      Content content = measure(source, resource, tests);
+      WeakReference<FileRows> earlier = READ.get(content);
+      FileRows rows = earlier == null ? null : earlier.get();
+      if (rows == null) {
+        try (BufferedInputStream in = open(resource, tests)) {
+          rows = reader.apply(FileText.read(in, resource, (int) content.size()));
         }
-        return rows;
-      } catch (IOException e) {
-        throw new IllegalArgumentException("cannot read feeder file \"%s\"".formatted(resource), e);
-      } catch (OutOfMemoryError e) {
-        throw new IllegalArgumentException(
-            ("feeder file \"%s\" does not fit in the heap of %s MB; raise -Xmx to at least twice"
-                    + " the file's size (for the orca command, in ORCA_JAVA_OPTS), or use a smaller"
-                    + " file")
-                .formatted(resource, Formats.count(Runtime.getRuntime().maxMemory() >> 20)),
-            e);
+        READ.values().removeIf(old -> old.refersTo(null));
+        READ.put(content, new WeakReference<>(rows));
       }
+      return rows;
+    } catch (IOException e) {
+      throw new IllegalArgumentException("cannot read feeder file \"%s\"".formatted(resource), e);
+    } catch (OutOfMemoryError e) {
+      throw new IllegalArgumentException(
+          ("feeder file \"%s\" does not fit in the heap of %s MB; raise -Xmx to at least twice"
+                  + " the file's size (for the orca command, in ORCA_JAVA_OPTS), or use a smaller"
+                  + " file")
+              .formatted(resource, Formats.count(Runtime.getRuntime().maxMemory() >> 20)),
+          e);
     }
   }
 

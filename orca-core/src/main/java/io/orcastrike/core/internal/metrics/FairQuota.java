@@ -19,7 +19,6 @@ final class FairQuota<T> {
   private final Map<Integer, Long> brought = new HashMap<>();
   private final Set<Integer> refused = ConcurrentHashMap.newKeySet();
   private final Set<T> examples = new CopyOnWriteArraySet<>();
-  private final Object adding = new Object();
   private long taken;
 
   /**
@@ -54,21 +53,19 @@ final class FairQuota<T> {
     return isAdmitted;
   }
 
-  private boolean add(int from, T item, long large) {
-    synchronized (adding) {
-      long more = large - held.getOrDefault(item, 0L);
-      long its = brought.getOrDefault(from, 0L) + Math.max(0, more);
-      if (more > 0 && (its > share || taken + more > size)) {
-        refused.add(from);
-        return false;
-      }
-      if (more > 0) {
-        taken += more;
-        brought.put(from, its);
-        held.put(item, large);
-      }
-      return true;
+  private synchronized boolean add(int from, T item, long large) {
+    long more = large - held.getOrDefault(item, 0L);
+    long its = brought.getOrDefault(from, 0L) + Math.max(0, more);
+    if (more > 0 && (its > share || taken + more > size)) {
+      refused.add(from);
+      return false;
     }
+    if (more > 0) {
+      taken += more;
+      brought.put(from, its);
+      held.put(item, large);
+    }
+    return true;
   }
 
   /** Returns the first few items that were refused. */
