@@ -96,16 +96,11 @@ final class IntervalSinkRunner implements SinkRunner.PeriodicTask {
                 "%s did not respond within %s s".formatted(sink.name(), MAX_CHECKING.toSeconds()));
         case STOPPED -> Optional.empty();
       };
-    } catch (ExecutionException e) {
-      return Optional.of("%s: %s".formatted(sink.name(), reason(e)));
+    } catch (ExecutionException _) {
+      return Optional.of("%s: %s".formatted(sink.name(), check.exceptionNow().getMessage()));
     } finally {
       check.cancel(true);
     }
-  }
-
-  private static String reason(ExecutionException e) {
-    Throwable cause = e.getCause();
-    return cause == null ? e.toString() : String.valueOf(cause.getMessage());
   }
 
   @Override
