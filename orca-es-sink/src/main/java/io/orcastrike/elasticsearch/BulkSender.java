@@ -16,37 +16,21 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Used by one thread at a time.
  */
-final class BulkSender {
+record BulkSender(
+    ElasticsearchAddress server,
+    ElasticsearchConnection connection,
+    DuplicateFilter known,
+    DeliveryTracker counts,
+    DeadLetterFile refusals,
+    Pause pause) {
   private static final Logger LOG = LoggerFactory.getLogger(BulkSender.class);
   private static final int CONFLICT = 409;
   private static final int TOO_LARGE = 413;
-
-  private final ElasticsearchAddress server;
-  private final ElasticsearchConnection connection;
-  private final DuplicateFilter known;
-  private final DeliveryTracker counts;
-  private final DeadLetterFile refusals;
-  private final Pause pause;
 
   /** Waits between attempts. */
   interface Pause {
     /** Waits for the next backoff delay. */
     void await(Backoff backoff) throws InterruptedException;
-  }
-
-  BulkSender(
-      ElasticsearchAddress server,
-      ElasticsearchConnection connection,
-      DuplicateFilter known,
-      DeliveryTracker counts,
-      DeadLetterFile refusals,
-      Pause pause) {
-    this.server = server;
-    this.connection = connection;
-    this.known = known;
-    this.counts = counts;
-    this.refusals = refusals;
-    this.pause = pause;
   }
 
   /**

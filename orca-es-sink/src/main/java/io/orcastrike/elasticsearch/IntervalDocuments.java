@@ -21,9 +21,9 @@ record IntervalDocuments(RunDocuments run) {
 
   private List<Document> of(DroneInterval drone) {
     DocumentBuilder common = putAgent(begin(Dataset.SERIES, drone), drone);
+    List<Object> identity = List.of(drone.process(), drone.number(), drone.part());
     List<Document> documents =
-        new SeriesDocuments(
-                run, Dataset.SERIES, common, drone.process(), drone.number(), drone.part())
+        new SeriesDocuments(run, Dataset.SERIES, common, identity)
             .of(drone.measured(), drone.warmUp());
     if (drone.isLastPart()) {
       documents.add(health(drone));

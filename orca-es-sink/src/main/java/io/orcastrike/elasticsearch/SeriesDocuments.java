@@ -12,26 +12,14 @@ import java.util.Optional;
 
 /**
  * Flattens figures to documents. The sums of scenarios and of the run are left out, so that each
- * request is counted in one document only.
+ * request is counted in one document only. An instance makes the documents of one interval or
+ * summary.
+ *
+ * @param common the fields that all of them have
+ * @param identity what tells them from others of the run and data set
  */
-final class SeriesDocuments {
-  private final RunDocuments run;
-  private final Dataset dataset;
-  private final DocumentBuilder common;
-  private final List<Object> identity;
-
-  /**
-   * Creates the documents of one interval or summary.
-   *
-   * @param common the fields that all of them have
-   * @param identity what tells them from others of the run and data set
-   */
-  SeriesDocuments(RunDocuments run, Dataset dataset, DocumentBuilder common, Object... identity) {
-    this.run = run;
-    this.dataset = dataset;
-    this.common = common;
-    this.identity = List.of(identity);
-  }
+record SeriesDocuments(
+    RunDocuments run, Dataset dataset, DocumentBuilder common, List<Object> identity) {
 
   private record DocumentKey(boolean warmUp, String scenario, String parent, String step) {}
 

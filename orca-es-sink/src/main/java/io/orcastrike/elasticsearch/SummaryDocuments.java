@@ -44,7 +44,8 @@ final class SummaryDocuments {
     all.add(run.end(Dataset.SUMMARY, whole(Datasets.SUMMARY_OF_LOAD), "load"));
     report.measured().children().forEach(scenario -> all.add(of(scenario)));
     all.addAll(
-        new SeriesDocuments(run, Dataset.SUMMARY, begin(Datasets.SUMMARY_OF_SERIES), "series")
+        new SeriesDocuments(
+                run, Dataset.SUMMARY, begin(Datasets.SUMMARY_OF_SERIES), List.of("series"))
             .of(report.measured(), report.warmUp()));
     report.connections().forEach(connections -> all.add(of(connections)));
     for (int i = 0; i < report.thresholds().size(); i++) {

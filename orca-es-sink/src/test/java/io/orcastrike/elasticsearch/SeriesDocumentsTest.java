@@ -101,7 +101,7 @@ class SeriesDocumentsTest {
     Stats measured = StatsData.run(List.of(StatsData.scenario("loop", List.of(iterations))));
 
     assertThat(
-            new SeriesDocuments(run, DataStreams.Dataset.SERIES, new DocumentBuilder())
+            new SeriesDocuments(run, DataStreams.Dataset.SERIES, new DocumentBuilder(), List.of())
                 .of(measured, StatsData.NONE))
         .singleElement()
         .extracting(Document::body)

@@ -13,7 +13,7 @@ import java.util.Map;
  * Writes metrics to meters. Times become percentiles so far, and cumulative histogram buckets.
  * Unlike percentiles, buckets can be aggregated over any time range and across runs.
  */
-final class MeterWriter implements MetricWriter {
+record MeterWriter(Meters meters) implements MetricWriter {
   private static final List<Level> QUANTILES = levels("quantile", 0.5, 0.9, 0.95, 0.99, 0.999, 1);
 
   /** The bucket bounds in seconds, each at most 3 times the previous one. */
@@ -22,12 +22,6 @@ final class MeterWriter implements MetricWriter {
 
   /** A quantile or a bound, and the tag that names it. */
   private record Level(double value, Tags tag) {}
-
-  private final Meters meters;
-
-  MeterWriter(Meters meters) {
-    this.meters = meters;
-  }
 
   @Override
   public void count(String name, String unit, Map<String, String> attributes, long count) {

@@ -15,12 +15,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
  *
  * <p>Safe for use by many threads.
  */
-final class SinkBeans implements SmartInitializingSingleton {
-  private final ListableBeanFactory beans;
-
-  SinkBeans(ListableBeanFactory beans) {
-    this.beans = beans;
-  }
+record SinkBeans(ListableBeanFactory beans) implements SmartInitializingSingleton {
 
   /** Reports a sink of the wrong scope at startup, rather than at the first run. */
   @Override

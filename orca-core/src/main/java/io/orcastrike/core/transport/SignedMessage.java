@@ -18,28 +18,11 @@ import java.util.Optional;
  *
  * <p>Immutable.
  */
-final class SignedMessage {
+@SuppressWarnings("ArrayRecordComponent") // never compared
+record SignedMessage(String channel, byte[] signature, byte[] message) {
   private static final String ALGORITHM = "Ed25519";
   private static final byte[] MARK = "orca-signed/2\n".getBytes(StandardCharsets.UTF_8);
   private static final int SIGNATURE_BYTES = 64;
-
-  private final String channel;
-  private final byte[] signature;
-  private final byte[] message;
-
-  private SignedMessage(String channel, byte[] signature, byte[] message) {
-    this.channel = channel;
-    this.signature = signature;
-    this.message = message;
-  }
-
-  String channel() {
-    return channel;
-  }
-
-  byte[] message() {
-    return message;
-  }
 
   static SignedMessage sign(PrivateKey key, String channel, byte[] message)
       throws GeneralSecurityException {

@@ -22,15 +22,8 @@ final class PoissonSpacing implements Arrivals {
   private volatile Second drawn = new Second(0, new double[0]);
 
   /** The arrivals of one second, as the values of the integral at which they are due. */
-  private static final class Second {
-    private final long firstNumber;
-    private final double[] points;
-
-    Second(long firstNumber, double[] points) {
-      this.firstNumber = firstNumber;
-      this.points = points;
-    }
-
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Second(long firstNumber, double[] points) {
     boolean has(long number) {
       return number >= firstNumber && number < firstNumber + points.length;
     }

@@ -21,15 +21,8 @@ final class ScenarioMix {
   /** The block drawn last: numbers are mostly asked for in order. */
   private volatile Block drawn;
 
-  private static final class Block {
-    private final long index;
-    private final int[] scenarioAt;
-
-    Block(long index, int[] scenarioAt) {
-      this.index = index;
-      this.scenarioAt = scenarioAt;
-    }
-  }
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  private record Block(long index, int[] scenarioAt) {}
 
   ScenarioMix(List<WeightedScenario> scenarios, long seed) {
     this.scenarios = scenarios;

@@ -17,8 +17,18 @@ import org.jspecify.annotations.Nullable;
  * version of an Orca module is never used, since the modules call each other's internals.
  *
  * <p>Immutable.
+ *
+ * @param group its Maven group, such as {@code org.slf4j}
+ * @param artifact its Maven artifact, such as {@code slf4j-api}
+ * @param apiClass the name of one of its classes, by which its jar can be found. It is empty if
+ *     tests are not compiled against this library
  */
-public final class HostLibrary {
+public record HostLibrary(
+    Mode mode,
+    String group,
+    String artifact,
+    Predicate<String> hasPackage,
+    Optional<String> apiClass) {
   private static final String ORCA = "io.orcastrike";
   private static final String JACKSON = "com.fasterxml.jackson.core";
   private static final String JACKSON_TYPES = "com.fasterxml.jackson.datatype";
@@ -61,7 +71,11 @@ public final class HostLibrary {
           service("orca-native-tls"),
           service("orca-shaded"),
           new HostLibrary(
-              Mode.SHARED, "org.slf4j", "slf4j-api", SLF4J_PACKAGES::contains, "org.slf4j.Logger"),
+              Mode.SHARED,
+              "org.slf4j",
+              "slf4j-api",
+              SLF4J_PACKAGES::contains,
+              Optional.of("org.slf4j.Logger")),
           api(Mode.COPIED, ORCA, "orca-grpc", "io.orcastrike.grpc.GrpcClient"),
           api(
               Mode.COPIED,
@@ -81,33 +95,15 @@ public final class HostLibrary {
           jacksonModule("jdk8"),
           jacksonModule("jsr310"));
 
-  private final Mode mode;
-  private final String group;
-  private final String artifact;
-  private final Predicate<String> hasPackage;
-  private final @Nullable String apiClass;
-
-  private HostLibrary(
-      Mode mode,
-      String group,
-      String artifact,
-      Predicate<String> hasPackage,
-      @Nullable String apiClass) {
-    this.mode = mode;
-    this.group = group;
-    this.artifact = artifact;
-    this.hasPackage = hasPackage;
-    this.apiClass = apiClass;
-  }
-
   /** A library that tests are compiled against. It has the package of a class, and all below. */
   private static HostLibrary api(Mode mode, String group, String artifact, String apiClass) {
-    return new HostLibrary(mode, group, artifact, within(packageOf(apiClass)), apiClass);
+    return new HostLibrary(
+        mode, group, artifact, within(packageOf(apiClass)), Optional.of(apiClass));
   }
 
   /** A module that orca-http uses in the host. A test sees none of its classes. */
   private static HostLibrary service(String artifact) {
-    return new HostLibrary(Mode.SHARED, ORCA, artifact, _ -> false, null);
+    return new HostLibrary(Mode.SHARED, ORCA, artifact, _ -> false, Optional.empty());
   }
 
   /** A module that orca-http registers with the test's copy of Jackson. */
@@ -117,7 +113,7 @@ public final class HostLibrary {
         JACKSON_TYPES,
         "jackson-datatype-" + name,
         within(JACKSON_TYPES + "." + name),
-        null);
+        Optional.empty());
   }
 
   private static Predicate<String> within(String root) {
@@ -185,8 +181,8 @@ public final class HostLibrary {
   /** Tells whether this is a module of Orca, and no class file of it exists. */
   boolean isMissingModule(Predicate<String> fileExists) {
     return group.equals(ORCA)
-        && apiClass != null
-        && !fileExists.test(apiClass.replace('.', '/') + ".class");
+        && apiClass.isPresent()
+        && !fileExists.test(apiClass.get().replace('.', '/') + ".class");
   }
 
   /** Tells whether a class belongs to a shared library. */
@@ -219,24 +215,6 @@ public final class HostLibrary {
     if (group.equals(ORCA)) {
       OrcaVersion.requireSupported(version, test);
     }
-  }
-
-  /** Returns its Maven group, such as {@code org.slf4j}. */
-  public String group() {
-    return group;
-  }
-
-  /** Returns its Maven artifact, such as {@code slf4j-api}. */
-  public String artifact() {
-    return artifact;
-  }
-
-  /**
-   * Returns the name of one of its classes, by which its jar can be found. It is empty if tests are
-   * not compiled against this library.
-   */
-  public Optional<String> apiClass() {
-    return Optional.ofNullable(apiClass);
   }
 
   @Override

@@ -11,21 +11,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Finds a test's class in its files and instantiates it. */
-final class TestInstantiator {
+record TestInstantiator(
+    TestFiles files, String address, TestClassLoader loader, TestClassScanner candidates) {
   private static final int MAX_NAMES = 10;
-
-  private final TestFiles files;
-  private final String address;
-  private final TestClassLoader loader;
-  private final TestClassScanner candidates;
-
-  TestInstantiator(
-      TestFiles files, String address, TestClassLoader loader, TestClassScanner candidates) {
-    this.files = files;
-    this.address = address;
-    this.loader = loader;
-    this.candidates = candidates;
-  }
 
   /** Returns the test's class, without running any of its code. */
   Class<?> requireClass() throws TestNotFoundException, IOException {

@@ -22,14 +22,8 @@ import java.util.concurrent.TimeoutException;
  *
  * <p>Used by one thread at a time.
  */
-final class KibanaRequest implements AutoCloseable {
+record KibanaRequest(HttpClient client) implements AutoCloseable {
   private static final int MAX_BYTES = 1 << 20;
-
-  private final HttpClient client;
-
-  KibanaRequest(HttpClient client) {
-    this.client = client;
-  }
 
   /**
    * Sends the request.
