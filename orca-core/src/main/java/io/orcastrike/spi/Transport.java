@@ -1,8 +1,8 @@
 package io.orcastrike.spi;
 
+import io.orcastrike.api.internal.Formats;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -49,12 +49,8 @@ public interface Transport extends AutoCloseable {
   static void requireSendable(String channel, byte[] message) throws IOException {
     if (message.length > MAX_BYTES) {
       throw new IOException(
-          String.format(
-              Locale.ROOT,
-              "message too large: the limit is %,d bytes, was %,d (channel %s)",
-              MAX_BYTES,
-              message.length,
-              channel));
+          "message too large: the limit is %s bytes, was %s (channel %s)"
+              .formatted(Formats.count(MAX_BYTES), Formats.count(message.length), channel));
     }
   }
 

@@ -2,6 +2,7 @@ package io.orcastrike.core.loader;
 
 import io.orcastrike.api.Experimental;
 import io.orcastrike.api.LoadTest;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.Sha256;
 import io.orcastrike.core.internal.loader.HostLibrary;
 import io.orcastrike.core.internal.loader.OrcaVersion;
@@ -212,13 +213,10 @@ public final class InlineBundle {
   private static void requireRoom(int bytes) {
     if (bytes == 0 || bytes > MAX_BYTES) {
       throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
-              "cannot send the test to the drones: its size with libraries and data must be 1 to"
-                  + " %,d bytes, was at least %,d; publish it with mvn deploy and use its Maven"
-                  + " coordinates",
-              MAX_BYTES,
-              bytes));
+          ("cannot send the test to the drones: its size with libraries and data must be 1 to"
+                  + " %s bytes, was at least %s; publish it with mvn deploy and use its Maven"
+                  + " coordinates")
+              .formatted(Formats.count(MAX_BYTES), Formats.count(bytes)));
     }
   }
 

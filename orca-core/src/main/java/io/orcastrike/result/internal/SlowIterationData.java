@@ -1,12 +1,12 @@
 package io.orcastrike.result.internal;
 
 import io.orcastrike.api.internal.Durations;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.result.IterationOutcome;
 import io.orcastrike.result.SlowIteration;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 
 /** The implementation of {@link SlowIteration}. */
 @RecordBuilder
@@ -33,11 +33,8 @@ public record SlowIterationData(
     checkLength("trace", trace);
     if (steps.size() > MAX_STEPS) {
       throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
-              "step count of a slow iteration must be at most %s, was %,d",
-              MAX_STEPS,
-              steps.size()));
+          "step count of a slow iteration must be at most %s, was %s"
+              .formatted(MAX_STEPS, Formats.count(steps.size())));
     }
   }
 
@@ -56,12 +53,8 @@ public record SlowIterationData(
   static void checkLength(String name, String text) {
     if (text.length() > MAX_TEXT_LENGTH) {
       throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
-              "%s of a slow iteration must be at most %s characters long, was %,d",
-              name,
-              MAX_TEXT_LENGTH,
-              text.length()));
+          "%s of a slow iteration must be at most %s characters long, was %s"
+              .formatted(name, MAX_TEXT_LENGTH, Formats.count(text.length())));
     }
   }
 

@@ -6,6 +6,7 @@ import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Target;
 import io.orcastrike.api.client.ClientContext;
 import io.orcastrike.api.client.WarmUp;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.config.DroneLimits;
 import io.orcastrike.core.internal.engine.EventLoops;
 import io.orcastrike.core.internal.engine.InFlight;
@@ -28,7 +29,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -303,12 +303,8 @@ public final class DroneTestContext implements DroneContext, ClientContext {
     int size = resultCharacters + characters;
     if (size > MAX_RESULT_CHARACTERS) {
       throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
-              "drone results must total at most %,d characters, would be %,d (result \"%s\")",
-              MAX_RESULT_CHARACTERS,
-              size,
-              name));
+          "drone results must total at most %s characters, would be %s (result \"%s\")"
+              .formatted(Formats.count(MAX_RESULT_CHARACTERS), Formats.count(size), name));
     }
     resultCharacters = size;
   }

@@ -15,7 +15,6 @@ import io.orcastrike.spi.TestNotFoundException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -125,11 +124,8 @@ public final class LimitRules {
       int max = limits.maxUsers().getAsInt();
       if (demand.users() > max) {
         violations.add(
-            String.format(
-                Locale.ROOT,
-                "the drone's user limit is %,d, but the plan has %,d users; reduce the scale",
-                max,
-                demand.users()));
+            "the drone's user limit is %s, but the plan has %s users; reduce the scale"
+                .formatted(Formats.count(max), Formats.count(demand.users())));
       }
     } else if (limits.maxRate().isPresent() && demand.users() > 0) {
       violations.add(

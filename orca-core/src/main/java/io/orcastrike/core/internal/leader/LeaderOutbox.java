@@ -1,12 +1,12 @@
 package io.orcastrike.core.internal.leader;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.protocol.Codec;
 import io.orcastrike.core.internal.protocol.Effect;
 import io.orcastrike.core.internal.protocol.Envelope;
 import io.orcastrike.core.internal.protocol.Message;
 import io.orcastrike.spi.Transport;
 import java.io.IOException;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,12 +42,8 @@ final class LeaderOutbox {
       return Optional.empty();
     }
     return Optional.of(
-        String.format(
-            Locale.ROOT,
-            "parameters, setUp values and the test's file list must total at most %,d bytes, were"
-                + " %,d",
-            MAX_INVITATION_BYTES,
-            size));
+        "parameters, setUp values and the test's file list must total at most %s bytes, were %s"
+            .formatted(Formats.count(MAX_INVITATION_BYTES), Formats.count(size)));
   }
 
   /** Sends the effect's message, if it has one. */

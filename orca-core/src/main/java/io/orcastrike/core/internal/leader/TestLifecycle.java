@@ -5,6 +5,7 @@ import io.orcastrike.api.LoadTest;
 import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.internal.ControlCharacters;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.api.internal.ParameterNames;
 import io.orcastrike.core.internal.load.RunPlan;
 import io.orcastrike.core.internal.load.SetUpRows;
@@ -24,7 +25,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -284,12 +284,8 @@ public final class TestLifecycle {
     }
     if (size > MAX_VALUE_CHARACTERS) {
       throw new SetUpException(
-          String.format(
-              Locale.ROOT,
-              "setUp values must total at most %,d characters, were %,d; for more, use"
-                  + " Feeder.fromSetUp",
-              MAX_VALUE_CHARACTERS,
-              size));
+          "setUp values must total at most %s characters, were %s; for more, use Feeder.fromSetUp"
+              .formatted(Formats.count(MAX_VALUE_CHARACTERS), Formats.count(size)));
     }
   }
 

@@ -1,6 +1,7 @@
 package io.orcastrike.core.internal.ledger;
 
 import io.orcastrike.api.internal.ControlCharacters;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.text.TextClipper;
 import io.orcastrike.result.AffectedWrites;
 import io.orcastrike.result.LedgerResult;
@@ -183,10 +184,8 @@ public final class LedgerReading implements Consumer<String> {
   private String gap() {
     for (Found drone : drones.values()) {
       if (drone.writes.overflowed()) {
-        return String.format(
-            Locale.ROOT,
-            "the leader can verify only %,d writes per drone; give it more memory, or write less",
-            drone.writes.limit());
+        return "the leader can verify only %s writes per drone; give it more memory, or write less"
+            .formatted(Formats.count(drone.writes.limit()));
       }
     }
     return drones.values().stream().allMatch(Found::isComplete)

@@ -61,14 +61,10 @@ final class Feeders {
   private void requireRowForEachUser(Feeder<?> feeder, Workload workload) {
     if (isByUser(feeder) && feeder.order() == Feeder.Order.ONCE && size(feeder) < users) {
       throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
-              "workload \"%s\" needs %,d rows of %s, one for each user, but it has %,d; add rows,"
-                  + " or remove once() to let users share them",
-              workload.name(),
-              users,
-              feeder,
-              size(feeder)));
+          ("workload \"%s\" needs %s rows of %s, one for each user, but it has %s; add rows,"
+                  + " or remove once() to let users share them")
+              .formatted(
+                  workload.name(), Formats.count(users), feeder, Formats.count(size(feeder))));
     }
   }
 

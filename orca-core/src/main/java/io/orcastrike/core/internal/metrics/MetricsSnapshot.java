@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.metrics;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.ledger.Writes;
 import io.orcastrike.result.CheckResult;
 import io.orcastrike.result.Distribution;
@@ -15,7 +16,6 @@ import io.orcastrike.result.internal.DroneHealthData;
 import io.orcastrike.result.internal.SlowIterationData;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -67,12 +67,8 @@ public record MetricsSnapshot(
   public MetricsSnapshot {
     if (from < 0 || to < from || to > MAX_SECONDS) {
       throw new IllegalArgumentException(
-          String.format(
-              Locale.ROOT,
-              "snapshot seconds must be ascending and between 0 and %,d, were %,d to %,d",
-              MAX_SECONDS,
-              from,
-              to));
+          "snapshot seconds must be ascending and between 0 and %s, were %s to %s"
+              .formatted(Formats.count(MAX_SECONDS), Formats.count(from), Formats.count(to)));
     }
     workloads = List.copyOf(workloads);
     series = List.copyOf(series);

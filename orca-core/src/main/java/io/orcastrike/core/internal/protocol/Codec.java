@@ -2,6 +2,7 @@ package io.orcastrike.core.internal.protocol;
 
 import io.orcastrike.api.internal.Causes;
 import io.orcastrike.api.internal.ControlCharacters;
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.load.PlanOverrides;
 import io.orcastrike.core.internal.migration.JournalMigrations;
 import io.orcastrike.core.internal.text.TextClipper;
@@ -35,7 +36,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -202,11 +202,8 @@ public final class Codec {
   public static Envelope decode(byte[] bytes) throws CodecException {
     if (bytes.length > MAX_BYTES) {
       throw new CodecException(
-          String.format(
-              Locale.ROOT,
-              "message too large: the limit is %,d bytes, was %,d",
-              MAX_BYTES,
-              bytes.length));
+          "message too large: the limit is %s bytes, was %s"
+              .formatted(Formats.count(MAX_BYTES), Formats.count(bytes.length)));
     }
     Envelope envelope;
     try {

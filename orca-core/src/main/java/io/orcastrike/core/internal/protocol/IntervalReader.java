@@ -1,5 +1,6 @@
 package io.orcastrike.core.internal.protocol;
 
+import io.orcastrike.api.internal.Formats;
 import io.orcastrike.core.internal.metrics.MetricsSnapshot;
 import io.orcastrike.core.internal.metrics.StatsTree;
 import io.orcastrike.result.DroneInterval;
@@ -13,7 +14,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,13 +80,9 @@ public final class IntervalReader implements AutoCloseable {
   public void checkEnd() throws IOException {
     if (channel.position() < channel.size()) {
       throw new IOException(
-          String.format(
-              Locale.ROOT,
-              "the run record is corrupt after %,d of %,d bytes: %s; restore it from a copy of the"
-                  + " run folder",
-              channel.position(),
-              channel.size(),
-              file));
+          ("the run record is corrupt after %s of %s bytes: %s; restore it from a copy of the"
+                  + " run folder")
+              .formatted(Formats.count(channel.position()), Formats.count(channel.size()), file));
     }
   }
 

@@ -1,9 +1,9 @@
 package io.orcastrike.core.internal.testcode;
 
 import io.orcastrike.api.DroneContext;
+import io.orcastrike.api.internal.Formats;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 
 /**
@@ -50,11 +50,9 @@ public final class OpenResources {
     }
     if (resources.size() == MAX_RESOURCES) {
       throw new IllegalStateException(
-          String.format(
-              Locale.ROOT,
-              "too many resources to close at the end (limit %,d); open clients once in prepare,"
-                  + " and keep a user's own in userState",
-              MAX_RESOURCES));
+          ("too many resources to close at the end (limit %s); open clients once in prepare,"
+                  + " and keep a user's own in userState")
+              .formatted(Formats.count(MAX_RESOURCES)));
     }
     resources.add(resource);
   }
