@@ -17,7 +17,6 @@ final class SecondCounter {
   /** The sum of all earlier seconds. */
   private final LongAdder older = new LongAdder();
 
-  private final Object moving = new Object();
   private volatile int newest;
 
   SecondCounter() {
@@ -34,23 +33,19 @@ final class SecondCounter {
   }
 
   /** Takes what was counted before a second. */
-  long cut(int second) {
-    synchronized (moving) {
-      long sum = older.sumThenReset();
-      for (int past = newest - RING + 1; past <= newest; past++) {
-        sum += past < second ? slot(past).sumThenReset() : 0;
-      }
-      return sum;
+  synchronized long cut(int second) {
+    long sum = older.sumThenReset();
+    for (int past = newest - RING + 1; past <= newest; past++) {
+      sum += past < second ? slot(past).sumThenReset() : 0;
     }
+    return sum;
   }
 
-  private void moveTo(int second) {
-    synchronized (moving) {
-      for (int next = newest + 1; next <= Math.min(second, newest + RING); next++) {
-        older.add(slot(next).sumThenReset());
-      }
-      newest = Math.max(newest, second);
+  private synchronized void moveTo(int second) {
+    for (int next = newest + 1; next <= Math.min(second, newest + RING); next++) {
+      older.add(slot(next).sumThenReset());
     }
+    newest = Math.max(newest, second);
   }
 
   private LongAdder slot(int second) {

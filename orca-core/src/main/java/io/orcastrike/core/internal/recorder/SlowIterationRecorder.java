@@ -13,7 +13,6 @@ import java.util.TreeSet;
  * <p>Safe for use by many threads.
  */
 final class SlowIterationRecorder {
-  private final Object lock = new Object();
   private final TreeSet<SlowIteration> slowest = new TreeSet<>(SlowIteration.ORDER);
   private final List<SlowIteration> fresh = new ArrayList<>();
   private volatile long floorMicros = -1;
@@ -23,28 +22,24 @@ final class SlowIterationRecorder {
     return tookMicros > floorMicros;
   }
 
-  void add(SlowIteration iteration) {
-    synchronized (lock) {
-      if (!admits(Durations.micros(iteration.took()))) {
-        return; // slower iterations were recorded meanwhile
-      }
-      slowest.add(iteration);
-      fresh.add(iteration);
-      if (slowest.size() > SlowIteration.MAX_PER_SCENARIO) {
-        fresh.remove(slowest.pollLast());
-      }
-      if (slowest.size() == SlowIteration.MAX_PER_SCENARIO) {
-        floorMicros = Durations.micros(slowest.last().took());
-      }
+  synchronized void add(SlowIteration iteration) {
+    if (!admits(Durations.micros(iteration.took()))) {
+      return; // slower iterations were recorded meanwhile
+    }
+    slowest.add(iteration);
+    fresh.add(iteration);
+    if (slowest.size() > SlowIteration.MAX_PER_SCENARIO) {
+      fresh.remove(slowest.pollLast());
+    }
+    if (slowest.size() == SlowIteration.MAX_PER_SCENARIO) {
+      floorMicros = Durations.micros(slowest.last().took());
     }
   }
 
   /** Returns the slowest iterations added since the last call. */
-  List<SlowIteration> cut() {
-    synchronized (lock) {
-      List<SlowIteration> cut = List.copyOf(fresh);
-      fresh.clear();
-      return cut;
-    }
+  synchronized List<SlowIteration> cut() {
+    List<SlowIteration> cut = List.copyOf(fresh);
+    fresh.clear();
+    return cut;
   }
 }
