@@ -264,9 +264,9 @@ public final class MetricsRecorder {
                     .users(users)
                     .oldestMicros(oldestMicros)
                     .shortages(shortages())
-                    .pauses(pauses())
+                    .pauses(byWorkload(WorkloadRecorder::pauses, PauseSums.NONE))
                     .stoppedMicros(stoppedMicros)
-                    .departures(departures())
+                    .departures(byWorkload(WorkloadRecorder::departures, Departures.NONE))
                     .looped(cut(ScenarioRecorder::looped))
                     .mergedNames(mergedNames())
                     .build())
@@ -287,18 +287,12 @@ public final class MetricsRecorder {
         .toList();
   }
 
-  private Map<String, PauseSums> pauses() {
-    Map<String, PauseSums> pauses = new HashMap<>();
-    workloads.forEach((name, workload) -> pauses.put(name, workload.pauses()));
-    pauses.values().removeIf(PauseSums.NONE::equals);
-    return pauses;
-  }
-
-  private Map<String, Departures> departures() {
-    Map<String, Departures> departures = new HashMap<>();
-    workloads.forEach((name, workload) -> departures.put(name, workload.departures()));
-    departures.values().removeIf(Departures.NONE::equals);
-    return departures;
+  /** Returns a figure of each workload that has one. */
+  private <T> Map<String, T> byWorkload(Function<WorkloadRecorder, T> figure, T none) {
+    Map<String, T> figures = new HashMap<>();
+    workloads.forEach((name, workload) -> figures.put(name, figure.apply(workload)));
+    figures.values().removeIf(none::equals);
+    return figures;
   }
 
   /** Returns how many iterations have failed because of each shortage. */
