@@ -114,13 +114,7 @@ final class EventLog implements IterationListener {
             ? "group of the %s above".formatted(inner == 1 ? "step" : inner + " steps")
             : reported;
     positions.put(step, events.size());
-    events.add(
-        new IterationEvent.Step(
-            name,
-            Duration.ofNanos(took),
-            Optional.ofNullable(failure).filter(thrown -> !(thrown instanceof CutOff)),
-            note,
-            false));
+    events.add(step(name, took, failure instanceof CutOff ? null : failure, note, false));
     events.addAll(pending.held);
   }
 

@@ -140,13 +140,10 @@ public final class CountAggregator {
     long known = started + reported.dropped().total() + notReached;
     // A faulty drone may report more than its plan, but no count may become negative.
     long all = Math.max(known, planned.orElse(known));
-    return IterationTotalsBuilder.builder()
+    return IterationTotalsBuilder.builder(reported)
         .planned(all)
         .started(started)
-        .succeeded(reported.succeeded())
-        .failed(reported.failed())
         .interrupted(interrupted)
-        .dropped(reported.dropped())
         .notReached(notReached)
         .undelivered(all - known)
         .build();
