@@ -2,7 +2,9 @@ package io.orcastrike.redis;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
@@ -84,7 +86,7 @@ final class ConnectionMonitor implements AutoCloseable {
           check();
         } else {
           Thread.sleep(jittered(pause));
-          pause = longer(pause);
+          pause = Collections.min(List.of(pause.multipliedBy(2), timing.longestPause()));
           reconnect();
         }
       }
@@ -149,11 +151,6 @@ final class ConnectionMonitor implements AutoCloseable {
   private static Duration jittered(Duration pause) {
     return Duration.ofNanos(
         ThreadLocalRandom.current().nextLong(pause.toNanos() / 2, pause.toNanos() + 1));
-  }
-
-  private Duration longer(Duration pause) {
-    Duration twice = pause.multipliedBy(2);
-    return twice.compareTo(timing.longestPause()) < 0 ? twice : timing.longestPause();
   }
 
   /** Stops monitoring. Open connections are closed with the {@link LettuceClient}. */

@@ -3,6 +3,8 @@ package io.orcastrike.core.internal.protocol;
 import io.orcastrike.core.config.Swarm;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
@@ -132,7 +134,7 @@ public record ProtocolTiming(
         .startLead(scale.apply(startLead))
         .confirmBy(scale.apply(confirmBy))
         .goRepeat(scale.apply(goRepeat))
-        .maxLateStart(minLate(scale.apply(maxLateStart)))
+        .maxLateStart(Collections.max(List.of(scale.apply(maxLateStart), Duration.ofSeconds(1))))
         .joinValidity(scale.apply(joinValidity))
         .quorumWithin(scale.apply(quorumWithin))
         .unanswered(scale.apply(unanswered))
@@ -141,11 +143,6 @@ public record ProtocolTiming(
         .maxOutage(scale.apply(maxOutage))
         .keepUnacknowledged(scale.apply(keepUnacknowledged))
         .build();
-  }
-
-  private static Duration minLate(Duration scaled) {
-    Duration second = Duration.ofSeconds(1);
-    return scaled.compareTo(second) < 0 ? second : scaled;
   }
 
   /** Returns this timing with T0 set at least the given time ahead. */
