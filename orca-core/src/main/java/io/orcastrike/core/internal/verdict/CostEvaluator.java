@@ -23,9 +23,7 @@ record CostEvaluator(Threshold threshold) implements ThresholdEvaluator {
     Optional<CostResult> cost =
         run.costs().stream().filter(each -> each.name().equals(name)).findFirst();
     if (cost.isEmpty()) {
-      return ThresholdResultData.builder(threshold, Origin.PLAN, State.NO_DATA)
-          .remark(new Remark.NotMeasured())
-          .build();
+      return ThresholdEvaluator.noData(threshold, Origin.PLAN, new Remark.NotMeasured());
     }
     if (cost.get().perIteration().isEmpty()) { // the target has it, but Orca could not measure it
       return ThresholdResultData.builder(threshold, Origin.PLAN, State.INCONCLUSIVE)

@@ -83,9 +83,10 @@ final class EachRequestEvaluator implements ThresholdEvaluator {
     }
     if (trackers.isEmpty()) {
       boolean exemptsNone = Inspection.exempted(threshold.metric()).isEmpty();
-      return ThresholdResultData.builder(threshold, Origin.PLAN, State.NO_DATA)
-          .remark(exemptsNone ? new Remark.NoNamedRequest() : new Remark.NotMeasured())
-          .build();
+      return ThresholdEvaluator.noData(
+          threshold,
+          Origin.PLAN,
+          exemptsNone ? new Remark.NoNamedRequest() : new Remark.NotMeasured());
     }
     Stream<ThresholdResult> requests =
         trackers.values().stream()

@@ -75,10 +75,7 @@ final class LeakDefault {
     // A broken service shows no marks either, which is not the fault of the test.
     return ownMarks.orElse(0) > 0 || judgesOwnMarks || !failed.isEmpty()
         ? Optional.empty()
-        : Optional.of(
-            ThresholdResultData.builder(NO_LEAKS, Origin.DEFAULT, State.NO_DATA)
-                .remark(new Remark.NoOwnMark())
-                .build());
+        : Optional.of(ThresholdEvaluator.noData(NO_LEAKS, Origin.DEFAULT, new Remark.NoOwnMark()));
   }
 
   private ThresholdResult failure(CheckResult check, FailurePeriods periods) {

@@ -41,7 +41,7 @@ record LedgerEvaluator(Threshold threshold, Origin origin, Metric.OfLedger metri
     if (anomaly == Anomaly.LOST && found.acknowledged() == 0 && found.gap().isEmpty()) {
       Remark why =
           found.attempted() == 0 ? new Remark.NothingWritten() : new Remark.NothingAcknowledged();
-      return ThresholdResultData.builder(threshold, origin, State.NO_DATA).remark(why).build();
+      return ThresholdEvaluator.noData(threshold, origin, why);
     }
     Optional<AffectedWrites> known =
         switch (anomaly) {

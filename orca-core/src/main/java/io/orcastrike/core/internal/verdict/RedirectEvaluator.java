@@ -16,12 +16,12 @@ record RedirectEvaluator(Threshold threshold) implements ThresholdEvaluator {
     String request = threshold.metric().subject().orElseThrow();
     long succeeded = run.measured().step(request).succeeded();
     if (succeeded == 0) {
-      return ThresholdResultData.builder(threshold, Origin.PLAN, State.NO_DATA)
-          .remark(
-              RecordedNames.of(run.whole())
-                  .unknown(threshold.metric())
-                  .orElseGet(Remark.NotMeasured::new))
-          .build();
+      return ThresholdEvaluator.noData(
+          threshold,
+          Origin.PLAN,
+          RecordedNames.of(run.whole())
+              .unknown(threshold.metric())
+              .orElseGet(Remark.NotMeasured::new));
     }
     long redirected =
         run.whole().redirects(run.measured()).stream()

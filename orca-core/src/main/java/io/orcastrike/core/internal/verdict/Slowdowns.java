@@ -86,10 +86,7 @@ final class Slowdowns {
                         threshold,
                         origin))
             .orElseGet(
-                () ->
-                    ThresholdResultData.builder(threshold, origin, State.NO_DATA)
-                        .remark(new Remark.NotMeasured())
-                        .build());
+                () -> ThresholdEvaluator.noData(threshold, origin, new Remark.NotMeasured()));
   }
 
   /**

@@ -180,9 +180,7 @@ final class StallDetector {
     String workload = threshold.metric().subject().orElseThrow();
     double load = run.periods().seconds(workload);
     if (load == 0 || !lastFinished.containsKey(workload)) {
-      return ThresholdResultData.builder(threshold, Origin.PLAN, State.NO_DATA)
-          .remark(new Remark.NotMeasured())
-          .build();
+      return ThresholdEvaluator.noData(threshold, Origin.PLAN, new Remark.NotMeasured());
     }
     double share = Math.min(1, stalledSeconds.getOrDefault(workload, 0.0) / load);
     boolean passes = threshold.comparison().passes(share, threshold.bound());

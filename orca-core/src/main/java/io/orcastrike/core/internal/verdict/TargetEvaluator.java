@@ -38,9 +38,7 @@ record TargetEvaluator(Threshold threshold) implements ThresholdEvaluator {
     int from = run.plan().measuredFrom();
     List<TargetSeries> all = measured(run, from);
     if (all.isEmpty()) {
-      return ThresholdResultData.builder(threshold, Origin.PLAN, State.NO_DATA)
-          .remark(new Remark.NotMeasured())
-          .build();
+      return ThresholdEvaluator.noData(threshold, Origin.PLAN, new Remark.NotMeasured());
     }
     Comparator<TargetSeries> rising = Comparator.comparingDouble(this::value);
     TargetSeries worst =

@@ -1,8 +1,11 @@
 package io.orcastrike.core.internal.verdict;
 
 import io.orcastrike.api.Threshold;
+import io.orcastrike.result.Remark;
 import io.orcastrike.result.ThresholdResult;
+import io.orcastrike.result.ThresholdResult.Origin;
 import io.orcastrike.result.ThresholdResult.State;
+import io.orcastrike.result.internal.ThresholdResultData;
 import java.util.Optional;
 
 /**
@@ -34,6 +37,11 @@ interface ThresholdEvaluator {
   default boolean heldAtEnd(Measurements run) {
     State state = result(run, 0, FailurePeriods.withoutRecovery(run.periods())).state();
     return state == State.PASSED || state == State.NO_DATA;
+  }
+
+  /** Returns the result of a threshold that has no data, with the reason. */
+  static ThresholdResult noData(Threshold threshold, Origin origin, Remark why) {
+    return ThresholdResultData.builder(threshold, origin, State.NO_DATA).remark(why).build();
   }
 
   /** Returns the state of a threshold from its measured figure and its best case. */
