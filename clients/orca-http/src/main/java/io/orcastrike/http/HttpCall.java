@@ -656,12 +656,12 @@ public final class HttpCall {
   /** Builds an immutable call from these settings and the client's defaults. */
   private Call build(Route route, String target, boolean isEventStream) {
     built.sent();
-    if (sentAs != null && !sentAs.equals(route.method())) {
-      throw reused("sent as " + route.method());
-    }
-    sentAs = route.method();
     Request request =
         request(route, query == null ? target : RequestAddress.withQuery(target, query));
+    if (sentAs != null && !sentAs.equals(request.hop().method())) {
+      throw reused("sent as " + request.hop().method());
+    }
+    sentAs = request.hop().method();
     JoinedValues.refuseIn(request, session);
     String name = step == null ? request.mask().withoutKnown(route.name()) : step;
     boolean isLogin = session.client().tokens().isLoggingIn();

@@ -38,11 +38,12 @@ import org.jspecify.annotations.Nullable;
 public final class Response extends JsonText implements ResponseDetails {
   private final Reply reply;
   private final @Nullable Exception failure;
-  private final boolean isForCheck;
+  private boolean isForCheck;
 
   /** Creates a response for a check. */
   Response(Reply reply, JsonCodec codec) {
-    this(reply, codec, null, null, true);
+    this(reply, codec, null, null);
+    isForCheck = true;
   }
 
   /**
@@ -55,19 +56,9 @@ public final class Response extends JsonText implements ResponseDetails {
       JsonCodec codec,
       @Nullable ClientIteration iteration,
       @Nullable Exception failure) {
-    this(reply, codec, iteration, failure, false);
-  }
-
-  private Response(
-      Reply reply,
-      JsonCodec codec,
-      @Nullable ClientIteration iteration,
-      @Nullable Exception failure,
-      boolean isForCheck) {
     super(codec, UnaryOperator.identity(), reply.readings(), iteration);
     this.reply = reply;
     this.failure = failure;
-    this.isForCheck = isForCheck;
   }
 
   /**

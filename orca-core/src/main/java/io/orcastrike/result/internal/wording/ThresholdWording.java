@@ -222,11 +222,9 @@ public final class ThresholdWording {
       return Optional.of(
           ".threshold(p95().step(%s).below(…))".formatted(literal(it.place().step())));
     }
-    if (result.kind() == Kind.REDIRECTED) {
-      return result.step().map(it -> ".threshold(redirected(%s).atMost(1))".formatted(literal(it)));
-    }
     return Optional.of(result)
         .filter(it -> it.kind() != Kind.LEDGER && it.kind() != Kind.FINAL_CHECK)
+        .filter(it -> it.kind() != Kind.REDIRECTED) // only stored results have that default
         .filter(it -> !ThresholdResults.isOfLeaks(it))
         .map(it -> source(it, new ThresholdLabels(it).mustSucceedOnce() ? "1" : "…"));
   }

@@ -100,10 +100,6 @@ public final class Route {
     return name;
   }
 
-  public String method() {
-    return method;
-  }
-
   /** Returns the name for messages, without the query, which may hold a secret. */
   String call() {
     return RequestAddress.withoutQuery(name);

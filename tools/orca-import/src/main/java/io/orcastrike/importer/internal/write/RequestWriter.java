@@ -40,25 +40,14 @@ import java.util.function.UnaryOperator;
  *
  * <p>Used by one thread, once.
  */
-final class RequestWriter {
+record RequestWriter(
+    Exchange exchange, RequestHeaders headersOfVisit, Variables variables, CallValues values) {
   /** A query or form with more fields is written as text, which takes no room in the method. */
   private static final int MAX_FIELDS = 100;
 
-  private final Exchange exchange;
-  private final RequestHeaders headers;
-  private final Variables variables;
-  private final CallValues values;
-
-  RequestWriter(Exchange exchange, RequestHeaders headers, Variables variables, CallValues values) {
-    this.exchange = exchange;
-    this.headers = headers;
-    this.variables = variables;
-    this.values = values;
-  }
-
   List<Call> headers() {
     List<Call> calls = new ArrayList<>();
-    headers.of(exchange).forEach((name, value) -> calls.add(header(name, value)));
+    headersOfVisit.of(exchange).forEach((name, value) -> calls.add(header(name, value)));
     values.scriptCookies().ifPresent(cookies -> calls.add(call("header", text("Cookie"), cookies)));
     return List.copyOf(calls);
   }
@@ -75,7 +64,7 @@ final class RequestWriter {
     if (name.equalsIgnoreCase("Cookie")) {
       return values.cookies(value);
     }
-    if (name.equals("Accept") && headers.repeatedAccept().equals(Optional.of(value))) {
+    if (name.equals("Accept") && headersOfVisit.repeatedAccept().equals(Optional.of(value))) {
       return Symbol.ACCEPT;
     }
     boolean isConstant =
