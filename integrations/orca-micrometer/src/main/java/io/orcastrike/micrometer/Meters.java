@@ -6,8 +6,8 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.search.Search;
-import io.orcastrike.api.internal.Formats;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -127,8 +127,11 @@ final class Meters {
     if (hasLeftOut && !hasWarned) {
       hasWarned = true;
       throw new IllegalStateException(
-          "more than %s meters, so the rest are left out; use fewer names for steps and metrics"
-              .formatted(Formats.count(MAX_METERS)));
+          String.format(
+              Locale.ROOT,
+              "more than %,d meters, so the rest are left out; use fewer names for steps and"
+                  + " metrics",
+              MAX_METERS));
     }
   }
 
