@@ -42,10 +42,11 @@ public final class LoginPages {
   private static final int MAX_TEXT_OF_FRAME = 1_500;
 
   private static final int MAX_FORM_BYTES = 1_000_000;
+  private static final int MAX_FIELDS = 20;
 
   private final Map<String, Boolean> mayLogIn = new ConcurrentHashMap<>();
 
-  /** The names of those on the pages to which calls were redirected. */
+  /** The names of the password fields that redirected calls have seen. */
   private final Map<String, Boolean> passwordFields = new ConcurrentHashMap<>();
 
   /** By address without ids: true for a page around a login, false for one that is none. */
@@ -157,7 +158,7 @@ public final class LoginPages {
     if (!PASSWORD_TYPE.matcher(new String(page.bytes(), ISO_8859_1)).find()) {
       return List.of();
     }
-    List<Element> fields = page.document().select(PASSWORD);
+    List<Element> fields = page.document().select(PASSWORD).stream().limit(MAX_FIELDS).toList();
     fields.forEach(field -> put(passwordFields, field.attr("name"), true));
     return fields;
   }
