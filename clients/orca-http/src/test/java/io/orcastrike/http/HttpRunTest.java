@@ -23,6 +23,7 @@ import io.orcastrike.api.Parameters;
 import io.orcastrike.api.Plan;
 import io.orcastrike.api.RequirementException;
 import io.orcastrike.api.Threshold;
+import io.orcastrike.api.internal.LoginWords;
 import io.orcastrike.core.Orca;
 import io.orcastrike.core.Run;
 import io.orcastrike.core.config.JvmWarmUp;
@@ -209,7 +210,10 @@ class HttpRunTest {
             });
 
     assertThat(report.verdict()).isEqualTo(isExpected ? Verdict.PASSED : Verdict.FAILED);
-    assertThat(report.redirects().getFirst().destinations().getFirst().path()).isEqualTo("/login");
+    assertThat(report.redirects()).hasSize(isExpected ? 1 : 0);
+    assertThat(report.errors())
+        .map(error -> error.key().type())
+        .isEqualTo(isExpected ? List.of() : List.of(LoginWords.ERROR_TYPE));
   }
 
   @Test
